@@ -17,9 +17,23 @@ import org.jspecify.annotations.Nullable;
 /// Each step therefore only relaxes the history, so that any remaining contradiction explains the
 /// original one. There are two such steps: making a required operation optional, which removes it
 /// if it is a read, and dropping an optional operation whose effect was never observed
-/// ([Footprint]). For register-like models, the history is first reduced to a suffix
-/// ([SuffixMinimizer]), and then all operations on irrelevant values are dropped
-/// ([ValueMinimizer]).
+/// ([Footprint]). For example, they reduce this sequential history of a register:
+///
+/// ```
+/// write 1, read 1, write 2, write 3, read 1   The last read is stale.
+/// write 1,         write 2, write 3, read 1   The first read became optional, and was removed.
+/// write 1,                  write 3, read 1   The write of 2 became optional, and is unobserved.
+/// ```
+///
+/// Making any of the remaining operations optional would resolve the contradiction.
+///
+/// As in delta debugging, operations are relaxed in chunks, whose size is halved when no chunk can
+/// be relaxed. The [PartitionChecker] checks each candidate with a small budget, and the candidate
+/// is kept only if it is proven non-linearizable. A check that runs out of budget can therefore
+/// make the result larger, but never wrong.
+///
+/// For register-like models, the history is first reduced to a suffix ([SuffixMinimizer]), and then
+/// all operations on irrelevant values are dropped ([ValueMinimizer]).
 ///
 /// @param <S> the state of the model
 final class Minimizer<S> {

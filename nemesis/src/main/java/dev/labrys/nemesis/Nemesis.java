@@ -31,8 +31,28 @@ import java.util.stream.Stream;
 
 /// Injects faults into a cluster according to a plan, records them, and heals them.
 ///
-/// Faults are not undone individually. On each change, the nemesis computes the desired state for
-/// all faults in force and reconciles the cluster with it, which also repairs earlier failures.
+/// Faults overlap, and both injecting and healing them can fail, so they are not undone
+/// individually. The nemesis keeps the set of faults in force. On each change, it computes the
+/// [DesiredState] for that set, and the [Reconciler] applies the difference to the cluster. It also
+/// retries the updates that failed earlier. For example:
+///
+/// ```
+/// time  change         faults in force  desired state of n1
+/// 1 s   pause begins   pause            paused
+/// 2 s   kill begins    pause, kill      killed
+/// 3 s   kill ends      pause            paused: it is started, and paused again
+/// 4 s   pause ends     none             running
+/// ```
+///
+/// Simply undoing the kill at 3 s would have ended the pause a second early.
+///
+/// [PlanRun] decides when faults begin and end, and [TargetResolver] replaces a role such as
+/// `leader` with nodes when a fault begins. Commands and upgrades are procedures and not states, so
+/// [CommandFaults] and [Rollouts] perform them.
+///
+/// Each [FaultPhase] is recorded: normally `BEGINS`, `IN_FORCE`, `HEALING` and `HEALED`. Checks can
+/// thus tell when a fault may have had an effect from when it certainly had. At the end of a run,
+/// [#healAll] restores the network and every node, whatever state they are believed to be in.
 ///
 /// Unless they are thread-safe, methods run on the timeline's thread.
 public final class Nemesis {

@@ -11,11 +11,34 @@ import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
-/// A single execution of a plan.
+/// The interpreter of a [Plan], for a single execution.
 ///
-/// The start time of a step is computed from the plan and not read from the clock, so that
-/// scheduling delays do not accumulate. Each step and each kind of random fault has its own random
-/// stream.
+/// The steps of a plan wait, repeat and run in parallel, but the interpreter must not block,
+/// because it shares its thread with the rest of a simulation. It therefore uses callbacks: each
+/// step receives its start time, and passes its end time to `onDone`. A sequence starts its next
+/// step from that callback, and a batch waits for the latest end of its parts. Timers, conditions
+/// and faults are left to a [PlanEnvironment], so the same code serves the [Nemesis] and a
+/// [DryRun].
+///
+/// The start time of a step is computed from the plan, so that scheduling delays do not accumulate.
+/// The clock is read only after a wait for a condition or a rollout. For example:
+///
+/// ```yaml
+/// plan:
+///   - when: election
+///     fault: isolate:target=leader
+///     for: 2s
+///   - fault: kill:target=n3
+///     for: 1s..3s
+/// ```
+///
+/// If an election is observed at 4 s, the first step begins its fault, schedules the healing for 6
+/// s, and reports 6 s as its end. The second step draws its length, say 1.5 s. It ends at 7.5 s,
+/// even if the timer that started it fired late.
+///
+/// Each step and each kind of random fault has its own random stream. The draws of one step
+/// therefore do not depend on how often another has run. When the plan ends, its open faults are
+/// healed, and its permanent faults are injected.
 final class PlanRun {
 
   /// The minimum duration of a repetition, which keeps an empty step from looping forever.

@@ -36,11 +36,31 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Decides the fate of each message, and when leaders change, by the [Tactic]s that faults have
-/// enabled. It knows nodes only by their summaries and events. Times are in election timeouts.
+/// Steers a simulated cluster into rare states, by deciding the fate of each message and when
+/// leaders change.
 ///
-/// It does only what Raft must tolerate: it drops, delays, repeats and reorders messages, restarts
-/// nodes, sends requests for a key of its own, asks for transfers, and changes the rates of clocks.
+/// Some bugs need several leaders in a row to fail at exactly the right moment, which faults at
+/// random times rarely achieve. The adversary reacts to the protocol instead. The network passes
+/// messages between nodes to [#route], which delivers them, drops them, or leaves them in
+/// [HeldMessages]. At the first append or snapshot of a new term, the adversary draws which
+/// followers that leader will reach, how many writes it gets, and when it is deposed.
+///
+/// Each behavior is a [Tactic] that a fault enables, and [Tactics] draws the choices from the seed,
+/// so these runs replay and shrink like any others. For example, four tactics together can produce
+/// the conflicting logs of Figure 8 in the Raft paper:
+///
+/// 1. `REQUESTS` sends a write to the leader n1, and `PARTIAL_REPLICATION` keeps the entry from a
+///    majority.
+/// 2. `SHORT_TERMS` deposes n1 by dropping all its appends.
+/// 3. `CHOSEN_CANDIDATES` speeds up the clock of n5, which times out first and is elected. It gets
+///    another entry at the same index, and is deposed in the same way.
+/// 4. The adversary now prefers a candidate that can win and would overwrite that entry, such as
+///    n1.
+///
+/// The adversary does only what Raft must tolerate: it drops, delays, repeats and reorders
+/// messages, restarts nodes, sends requests for a key of its own, asks for transfers, and changes
+/// the rates of clocks. It knows nodes only by their message summaries and events. Times in this
+/// class are in election timeouts.
 final class Adversary {
   private static final String KEY = "adversary";
 

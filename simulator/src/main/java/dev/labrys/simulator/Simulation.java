@@ -30,6 +30,25 @@ import java.util.stream.IntStream;
 
 /// One simulated cluster. The same system, seed and calls produce the same events on any machine.
 ///
+/// This is a discrete-event simulation. Everything that will happen, such as the arrival of a
+/// message or the expiry of a timer, is a task in one [EventQueue]. The main loop, [#runUntil],
+/// removes the earliest task, sets the time to that of the task, and runs it. Waiting therefore
+/// costs no real time. Runs are repeatable because tasks run one at a time, ties are broken by
+/// insertion order, and random choices come from [named streams][#random] of the seed.
+///
+/// A node is a step function behind [Nodes]: it receives one [Input], and returns [Output]s instead
+/// of performing I/O. Its [SimNode] performs these in order on the [SimNetwork], its [SimDisk] and
+/// its timers, which schedule further tasks. For example, a follower may store an entry like this:
+///
+/// 1. A task of the network delivers the leader's message. The follower outputs a write and a sync.
+/// 2. The disk caches the write, and schedules the end of the sync 50 to 500 microseconds later.
+/// 3. That task makes the write durable and tells the follower, which outputs its acknowledgment.
+/// 4. The network schedules the arrival of the acknowledgment at the leader.
+///
+/// Other tasks may run between these steps, so a power loss before the third one can lose the
+/// entry. [Observer]s see every input and output. One of them, [Situations], detects the states for
+/// which plans and the [Adversary] wait.
+///
 /// Every method that advances time or starts a node throws a [ViolationException] if an observer
 /// detects a violation, a [LimitException] if the nodes run away, and an [AdapterException] if one
 /// misbehaves.

@@ -11,9 +11,25 @@ import java.util.random.RandomGenerator;
 
 /// An immutable generator of client actions.
 ///
+/// A workload must run both on real threads and in the simulator, so a generator neither blocks nor
+/// reads a clock. The [ClientPool] polls it for each idle client, and it answers with a [Choice]:
+/// perform an action ([Act]), ask again later ([Wait]), or stop ([Done]).
+///
 /// A generator is a pure function of its context and the random numbers it draws: each choice
 /// includes the generator to use next. The same inputs therefore produce the same actions in
-/// simulated and in real time, and a run can be resumed from any point.
+/// simulated and in real time, and a run can be resumed from any point. For example:
+///
+/// ```java
+/// Generator first = Generator.each(List.of(a, b, c)).limit(2).atMost(1);
+/// ```
+///
+/// Polling `first` while no client is busy returns `Act(a, second)`. Polling `second` returns a
+/// `Wait` while `a` is pending, and `Act(b, third)` afterward. Once `b` has completed, `third`
+/// returns `Done`. The generator `first` has not changed, and would return `a` again.
+///
+/// Workloads are composed in this way. [#keyed] runs a script on rotating keys, [#mix] interleaves
+/// several generators, and [#paced] limits the rate. A generator learns of outcomes through
+/// [#completed], and [#finalReads] returns the reads that reveal whether its writes have survived.
 public interface Generator {
 
   /// Chooses the next action for the client in `context`.

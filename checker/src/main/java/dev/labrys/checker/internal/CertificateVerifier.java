@@ -9,8 +9,26 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Independently verifies a linearization by replaying it against the model. Takes linear time, and
-/// does not depend on the algorithm that found the linearization.
+/// Verifies a linearization by replaying it against the model.
+///
+/// The searches and the specialized algorithms are fast because they prune, and a mistake in a
+/// pruning rule could accept an invalid history. Each of them must therefore produce the order that
+/// it found, and a valid verdict is issued only after this class has verified that order. The
+/// verifier makes one pass, and does not depend on the algorithm. It checks three conditions:
+///
+/// - Each required operation of the [Partition] occurs once, and each optional one at most once.
+/// - The order respects real time: no operation returned before an earlier one in the order was
+///   called. Comparing each return with the latest call so far is enough to check this.
+/// - The [Model] allows each result. A model may be nondeterministic, so the replay tracks the set
+///   of possible states, which must never become empty. [UnknownDequeues] keeps that set small for
+///   unordered queues.
+///
+/// For example, a client writes 1 to a register, then writes 2, and then reads 1. The order `write
+/// 1, write 2, read 1` is rejected by the model. The order `write 2, write 1, read 1` satisfies the
+/// model, but violates real time. The order `write 1, read 1` omits a required operation.
+///
+/// A rejected order says nothing about the history, which may have another linearization. [#verify]
+/// therefore treats it as a bug in the checker, and throws.
 public final class CertificateVerifier {
   private CertificateVerifier() {}
 

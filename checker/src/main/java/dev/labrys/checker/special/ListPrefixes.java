@@ -14,11 +14,28 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks linearizability of transactions on append-only lists with unique elements.
 ///
-/// The longest read of a list gives the order of its elements; every other read must have seen a
-/// prefix of it. This determines the order of appending transactions, the appends before each read,
-/// and the appends after it; elements that no read saw were appended last. [PrecedenceGraph] then
-/// solves these constraints. An optional transaction can be omitted if none of its elements was
-/// seen; otherwise it has taken effect.
+/// No search is needed, because a read of a list reveals the order of all appends before it. The
+/// longest read of a list gives the order of its elements, and every other read must have seen a
+/// prefix of it. This yields three kinds of constraints:
+///
+/// - Transactions that appended observed elements are ordered like those elements.
+/// - A read follows the append of the last element that it saw, and precedes that of the next.
+/// - Elements that no read saw were appended after the observed ones, and after the reads.
+///
+/// The constraints of all lists go into one [PrecedenceGraph], which finds an order that also
+/// respects real time, or a contradiction. For example:
+///
+/// ```
+/// T1: append 1 to x, append 1 to y
+/// T2: read x = [1], read y = []
+/// ```
+///
+/// List x puts T1 before T2, which saw its element. List y puts T2 before T1, whose element it did
+/// not see. This cycle proves a violation, whatever the timing of the transactions was.
+///
+/// An optional transaction can be omitted if none of its elements was seen; otherwise it has taken
+/// effect. If an element is appended to the same list twice, its appender is ambiguous, and the
+/// history is left to the general searches.
 final class ListPrefixes implements Procedure {
   private final Shape.AppendOnlyLists shape;
 

@@ -21,6 +21,13 @@ import org.jspecify.annotations.Nullable;
 /// C→D, A→D or C→B holds as well, which shortens every longer cycle. Kahn's algorithm on the two
 /// bounds is therefore sufficient.
 ///
+/// For example, a client writes 1, then writes 2, and then reads 1. The first write and the read
+/// form one block, and the second write forms another. The first block must precede the second,
+/// because the write of 1 returned before the write of 2 was called. The second must also precede
+/// the first, because the write of 2 returned before the read was called. The history is therefore
+/// not linearizable. If the two writes had overlapped, the first constraint would not exist, and
+/// the block of 2 could come first.
+///
 /// An optional operation can be omitted if no operation sees its value, as this changes no result;
 /// otherwise it has taken effect.
 final class UniqueValueCell implements Procedure {

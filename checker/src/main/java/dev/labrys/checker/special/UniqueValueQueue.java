@@ -18,6 +18,14 @@ import org.jspecify.annotations.Nullable;
 /// two. Kahn's algorithm on the four time bounds therefore either finds the order or proves that
 /// there is none.
 ///
+/// For example, a client enqueues a and then b in a FIFO queue, and afterward dequeues b and then
+/// a. The insertions put a before b, and the removals put b before a, so no order exists. If the
+/// two insertions had overlapped, only the removals would constrain the order, and the history
+/// would be linearizable.
+///
+/// [Elements] pairs each insertion with its removal, and [ElementOrder] sorts the elements. Two
+/// cases need more care:
+///
 /// - *Elements that remain in the queue* are removed after all others. An element that was inserted
 ///   before one that was removed cannot remain: an optional removal must have taken it. Each such
 ///   element has a deadline, so optional removals are assigned in invocation order, earliest

@@ -22,6 +22,11 @@ import java.util.Arrays;
 /// begins later, so more operations can be inserted before it. A value must not be overwritten if
 /// it still has to be read and no remaining operation writes it. Each step thus has at most two
 /// choices, and usually one.
+///
+/// For example, A and B concurrently write 1 and 2, and A returns first. Then a read returns 1. A
+/// is the first front, and heads a new block. A new block for B would overwrite the value that the
+/// read needs, so B is inserted back, which is possible because it was called before A's block
+/// began. The read joins A's block, and the linearization is B, A, read.
 public final class BlockSearch implements Search {
   private static final int NONE = -1;
   private static final int BEFORE_ALL = -1;

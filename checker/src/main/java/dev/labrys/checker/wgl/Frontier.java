@@ -4,11 +4,25 @@ import java.util.Arrays;
 
 /// The set of possible configurations after each return, advanced one return at a time.
 ///
+/// A depth-first search that fails late in a history must backtrack through its earlier choices.
+/// This search instead carries all alternatives forward together, so it never revisits a return.
+/// Its cost depends on how many configurations are possible at one time. [FrontierSearch] feeds it
+/// the calls and returns of a partition.
+///
 /// Each open required operation occupies a slot. When the operation of a slot returns, each
 /// configuration that has not linearized it yet is extended in every way that ends with it (just in
 /// time), and the slot is free again. Read-only operations are linearized as soon as they are
 /// possible, and of two open operations with equal calls the one that returns first is tried first.
 /// [WglSearch] explains why this is sound.
+///
+/// For example, A and B concurrently write 1 and 2 to a register. When A returns, there are two
+/// configurations, both with the value 1: B is either still to come, or was linearized before A.
+/// When B returns, the first of them must linearize it, so the possible values are 2 and 1. A later
+/// read of 1 eliminates the first configuration. If yet another read then returns 2, no
+/// configuration is left, and the history is not linearizable.
+///
+/// Each configuration links to the steps that produced it, from which [#order] recovers a
+/// linearization.
 final class Frontier {
   private static final int NO_STEP = -1;
   private static final long MAX_ATTEMPTS = 1 << 18;

@@ -5,15 +5,33 @@ import dev.labrys.history.Operation;
 
 /// The linearizability search of Wing and Gong, with Lowe's memoization (WGL).
 ///
-/// The search linearizes one operation at a time and backtracks when no operation is possible.
-/// Configurations that led to a dead end are cached; [SearchSpace] explains why their size does not
-/// depend on the length of the history. Three rules choose the next operation:
+/// A history is linearizable if its operations can be put in an order that respects real time and
+/// that the model accepts. The search builds that order one operation at a time, and backtracks
+/// when no operation is possible. There are exponentially many orders, but many of them reach the
+/// same *configuration*: the same set of linearized operations, and the same state. A
+/// [ConfigurationTable] caches the configurations that led to a dead end, so that none is explored
+/// twice. [SearchSpace] explains why their size does not depend on the length of the history.
+///
+/// For example, A, B and C concurrently write 1, 2 and 3 to a register, and return in that order. A
+/// later read returns 1. Without further pruning, the search tries these orders:
+///
+/// ```
+/// A B C   The state is 3, so the read is impossible. The configuration is cached.
+/// A C B   The state is 2, so the read is impossible. The configuration is cached.
+/// B A C   This is the configuration of A B C, so the search backtracks at once.
+/// B C A   The state is 1, and the read completes the linearization.
+/// ```
+///
+/// Three rules choose the next operation:
 ///
 /// - A read-only operation is linearized as soon as it is possible. It does not change the state,
 ///   so moving it earlier does not affect any other operation.
 /// - Among open operations with equal calls, only the first to return is tried. In any
 ///   linearization that orders them differently, they can be swapped.
 /// - The remaining candidates are tried in return order, and optional operations last.
+///
+/// A [Guide] adds pruning rules for particular models. The search keeps its stack in a [Path]
+/// instead of recursing, so that a [SearchPortfolio] can suspend it and run others in between.
 public final class WglSearch implements Search {
   private static final int FORCED = -1;
   private static final int NONE = -1;

@@ -30,16 +30,28 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/// Minimizes a run with a violation. It truncates the run at the violation, and then removes
-/// faults, time, clients, nodes and settings as long as the same violation occurs. The result never
-/// has more faults than the original run injected. What the user has pinned is kept, and a new
-/// violation is never replaced by a known one.
+/// Minimizes a run with a violation, so that little remains besides its cause.
+///
+/// The search is greedy. It truncates the run at the violation, and then removes faults, time,
+/// clients, nodes and settings. The [RunExecutor] runs each candidate, which becomes the best run
+/// if it shows the same violation. Where possible, the plan is first replaced by the faults that it
+/// injected, with fixed times and targets, so that removing one does not change the others.
+///
+/// For example, a run of 60 s violates an invariant at 10 s, after eight faults. The first
+/// candidate keeps those eight, and heals them by about 11.5 s. Later candidates omit four faults
+/// at a time, then two, and then one. The remaining faults are moved earlier and compressed in
+/// time, and the load and the cluster are reduced. Such rounds repeat, because one reduction can
+/// enable another.
 ///
 /// A smaller run behaves differently, so each candidate is tried several times: on a real cluster
 /// twice as often as the violation has needed on average. In simulation, a round that reduces
 /// nothing is repeated with more seeds, and each reduction returns to a single seed, so that the
 /// cheapest attempts come first. Shrinking has finished when a round with all seeds reduces
 /// nothing.
+///
+/// The result never has more faults than the original run injected, and [ClusterReductions] keeps
+/// what the user has pinned. A candidate must also have the same cause according to [Triage], and
+/// match the same known finding or none, so that a new bug does not shrink to a known one.
 public final class Shrinker {
   /// The simulated time to spend on each candidate.
   private static final Duration MAX_SIMULATED_TIME = Duration.ofMinutes(2);

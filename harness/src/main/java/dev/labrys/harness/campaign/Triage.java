@@ -19,8 +19,27 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 
-/// Attributes violations to known bugs, by replaying their runs with the bugs' probes and fixes.
-/// `docs/findings/folders.md` has the rule. Thread-safe.
+/// Attributes violations to known bugs, by replaying their runs on a patched build of the library.
+///
+/// A matching [BugSymptom] is not proof, because a new bug can look like a known one. Nor is it
+/// enough that the violation disappears with a fix, because any change can shift the schedule. The
+/// patched build therefore has two things for each bug: a *probe*, which reports when its faulty
+/// condition occurs, and a fix that can be switched on in the middle of a run ([Fixes]). A bug is
+/// the cause only if all of the following hold:
+///
+/// 1. A replay without further fixes has the same violation at the same time.
+/// 2. The violation is a symptom of the bug, and the [ProbeLog] of that replay shows its faulty
+///    condition within the time that the symptom allows.
+/// 3. The violation disappears when the fix is switched on at the start of that time.
+/// 4. Other fixes remove any remaining violation in the same way, except an unchanged one that
+///    affects no other check.
+///
+/// For example, n2 crashes at 9 s, which is a symptom of bugs A and B if their conditions occur
+/// within 2 s before. In the first replay, only the probe of A fires, on n2 at 8.5 s, which rules
+/// out B. The second replay switches on the fix of A at 7 s, so it is identical until then. If it
+/// passes, A is the cause. If n2 still crashes, the finding is only reported as similar to A.
+///
+/// `docs/findings/folders.md` specifies the rule. This class is thread-safe.
 public final class Triage {
   private final List<BugSymptom> symptoms;
   private final Replayer replayer;

@@ -16,6 +16,24 @@ import java.util.random.RandomGenerator;
 ///
 /// The [Api] modifies the [Proxies], and a [Relay] runs each [Proxy]. Every [Connection] has one
 /// [ToxicLink] per direction, in which bytes pass through one [Stage] per toxic.
+///
+/// A nemesis adds and removes toxics while data is flowing, and often while the receiver is paused.
+/// That must neither block nor leave a gap in a stream, which TCP never does. Two decisions ensure
+/// this. First, all connections of a proxy belong to one [EventLoop], so toxics change between I/O
+/// events, and the data path needs no locks. Second, delayed bytes stay in the input pipe of their
+/// stage, so removing the stage only has to move them to the next pipe.
+///
+/// For example, this request delays the responses of the server behind the proxy `db`:
+///
+/// ```
+/// POST /proxies/db/toxics
+/// {"type": "latency", "stream": "downstream", "attributes": {"latency": 100}}
+/// ```
+///
+/// Each connection, open or new, gets a stage in its downstream link. When a chunk is read, the
+/// stage leaves it in the pipe, and the link sets a timer for 100 ms later. If the toxic is removed
+/// after 40 ms, the chunk is forwarded at once, ahead of any later bytes. If the pipe fills up, the
+/// link stops reading, and TCP flow control slows the server down.
 public final class Toxiproxy implements AutoCloseable {
   private static final int MAX_LOOPS = 4;
 

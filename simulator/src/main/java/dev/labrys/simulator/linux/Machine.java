@@ -22,7 +22,27 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// One host between a start and a crash: its kernel and its processes.
+/// One simulated Linux host between a start and a crash: its kernel and its processes.
+///
+/// An unmodified binary is deterministic only if its threads, its clock and the results of its
+/// system calls are. Each program therefore runs natively in a real process, but under the stub in
+/// `simulator/stub`. The stub loads it at fixed addresses, traps its system calls, and runs its
+/// threads one at a time. It forwards the calls on files and sockets through a mailbox in shared
+/// memory ([Guest]), and [CallTable] performs them on this host's [Volume] and [Network]. Either a
+/// process runs or the model does, never both, so the real scheduler can't affect the outcome.
+///
+/// [#runUntil] is the main loop. It retries the blocked calls, advances the [Clock] to the earliest
+/// alarm or runnable [SimProcess], and fires that alarm or runs that process until its next
+/// request. For example, a thread reads from an empty socket:
+///
+/// 1. The stub traps the `read`, writes its arguments to the mailbox, and waits for the model.
+/// 2. There is no data, so the [Call] is kept as blocked. The stub continues with other threads.
+/// 3. A packet arrives. The loop retries the call, which copies the data into the memory of the
+///    process, and makes the thread runnable.
+/// 4. When the stub next chooses that thread, the `read` returns.
+///
+/// By default, a call that the model lacks ends the run without a verdict, so that a gap in the
+/// model does not look like a bug in the program.
 public final class Machine implements Kernel, AutoCloseable {
   private static final int MAX_PROCESSES = 100;
 

@@ -42,9 +42,28 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/// Reads all data back at the end of a run, through new connections: first from the cluster, and
-/// then from each replica, locally or by making its node the leader. It also collects the replicas'
-/// hashes. It only records what it sees, and judges nothing.
+/// Reads all data back at the end of a run, from the cluster and from each replica.
+///
+/// The load may never read a key again after a write to it was lost, and reads that the leader
+/// serves say nothing about the data of a follower. The audit closes both gaps, on new connections
+/// from a [Connector]:
+///
+/// 1. It performs the final reads of the workload on the cluster. They are part of the history.
+/// 2. It probes the running nodes, and leaves those that hang out of the later steps.
+/// 3. If the system has local reads, it reads each replica until that agrees with the cluster or
+///    stops catching up. Local reads may be stale, so they are recorded outside the history.
+/// 4. It collects the hashes of the replicas, if the system reports them.
+/// 5. For data that can't be read locally, it makes each node the leader in turn, if it may, and
+///    reads through that node.
+///
+/// For example, the cluster returns 7 for a key, and the replica of n3 returns 5. That proves
+/// nothing yet: n3 may be lagging, or a write of 5 with an unknown outcome may have just taken
+/// effect. The audit therefore reads both again until they agree, or its [RetryBudget] runs out,
+/// and records the last pair of values. The budget limits the time without progress, so a slow
+/// replica is not mistaken for a stuck one. [ReadBack] retries the individual reads.
+///
+/// The audit only records what it sees. [dev.labrys.checker.run.audit.AuditCheck] judges the
+/// record.
 public final class Audit {
 
   private static final int MAX_CLIENTS = 16;

@@ -10,7 +10,26 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// Decides which changes survive a power loss.
+/// Decides which changes to a simulated file system survive a power loss.
+///
+/// A server that omits a sync works until the power fails, and what it then loses depends on the
+/// file system. A [Volume] therefore records each write, rename and sync as a [Change] in a
+/// journal, from which its state can be rebuilt. A kill keeps the whole journal, as the page cache
+/// would. After a power loss, [#survivors] filters it in two passes:
+///
+/// 1. A backward pass marks the changes that must be durable, mainly because a completed sync
+///    covers them. On ext4, changes also become durable with age.
+/// 2. A forward pass loses the other changes at random. Changes that reach the disk in order form a
+///    *sequence*, and once one is lost, so are the later ones that are not marked. The loss rate is
+///    drawn each time, so that some power losses undo all unmarked changes, and others only a few.
+///
+/// For example, a server writes `state.tmp`, syncs it, and renames it to `state`, but does not sync
+/// the directory. The data is durable, but the rename may be lost in both models. If the server
+/// then calls `fsync` on an unrelated file, [#EXT4] keeps the rename, because that commits all
+/// earlier metadata. [#POSIX] may still lose it.
+///
+/// This model applies to Java servers and binaries. Nodes that are step functions use the simpler
+/// model of `SimDisk`.
 public enum Durability {
   /// ext4 with default options. Changes of metadata survive in order, and a sync commits them all,
   /// unless it needs none. Each file keeps a prefix of its unsynced writes, and a page that a

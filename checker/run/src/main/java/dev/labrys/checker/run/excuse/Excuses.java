@@ -20,8 +20,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// The failures that a correct node may have because of a fault. A fault excuses only what it can
-/// cause:
+/// Decides which failures a correct node may have because of a fault.
+///
+/// Some faults break Raft's assumption of stable storage, and reporting their consequences would be
+/// a false alarm. Ignoring every failure in such a run would hide real bugs. A fault therefore
+/// excuses only what its [FaultEffect]s can cause, on the nodes and at the times that they reach:
 ///
 /// - Failing writes excuse an exit of that node, until shortly after they succeed again. The
 ///   simulator does not report such an exit as a crash.
@@ -34,6 +37,12 @@ import java.util.stream.Stream;
 ///   tolerate it.
 ///
 /// All other faults must be tolerated, as must any of these that changed nothing.
+///
+/// For example, the disk of a real node n2 is full from 5 s to 8 s. An exit of n2 at 9 s is
+/// excused, because it is within the grace period of ten seconds. An exit of n2 at 30 s is not
+/// excused, and neither is an exit of n1, or a violated invariant on any node.
+///
+/// Each query returns the responsible fault, so that [#result] can name it in the report.
 public record Excuses(RunEvents events) {
   /// The time after healing during which a fault can still cause an exit.
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);

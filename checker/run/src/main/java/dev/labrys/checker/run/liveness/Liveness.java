@@ -24,13 +24,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Checks the one rule of liveness: while a majority is healthy and connected and the other nodes
-/// are silent, what the cluster owes is done within the bound.
+/// Checks the rule of liveness: while a majority is healthy and connected and the other nodes are
+/// silent, the cluster must meet its obligations within the recovery bound.
 ///
-/// [Health] finds those windows, a [Ledger] turns the observations in each into attempts at
-/// obligations, and a [Debt] decides whether they have failed for too long. The windows of at least
-/// one bound are judged, and so is the last one, which [LivenessWatch] keeps open until it is
-/// decided.
+/// A correct cluster may be unavailable during a fault, and a single request may time out by
+/// chance. The check therefore separates three questions:
+///
+/// - When must the cluster make progress? [Health] derives these periods from the faults. Each is a
+///   [Window], in which no fault begins or ends.
+/// - What must it do? An [Obligation] is, for example, to serve writes or to bring a replica up to
+///   date. A [Ledger] treats the requests, status polls and elections in a window as attempts to
+///   meet obligations.
+/// - Has it failed for too long? A [Debt] collects the consecutive failures of one obligation. They
+///   prove a violation if there are at least five, and they cover a whole bound. Each attempt
+///   covers at most two fifths of the bound, and stalls of the host do not count.
+///
+/// For example, the bound is 10 s, and one of three nodes is down from 5 s to 30 s, which is a
+/// window. If clients send a write every second, and all of them fail until 20 s, the cluster has
+/// violated the rule, even though it then recovers. If the only write before 20 s is sent at 5 s
+/// and times out at 20 s, it covers just 4 s: the request may have been lost, and the cluster may
+/// have recovered long before. That result is inconclusive.
+///
+/// The windows of at least one bound are judged, and so is the last one, which [LivenessWatch]
+/// keeps open until it is decided. This class also checks that restarted nodes become ready in
+/// time, and that nodes answer every request if they promise to. See `docs/reference/liveness.md`.
 public final class Liveness {
   private static final String CHECKER = "liveness";
 

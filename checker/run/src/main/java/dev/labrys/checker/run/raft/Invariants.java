@@ -17,8 +17,28 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// Checks every [Invariant] that the nodes' events allow. A violation is thrown as a
-/// [ViolationException] at the event that proves it.
+/// Checks Raft's [invariants][Invariant] on the events that nodes report.
+///
+/// A bug in Raft often needs several further faults before a client can see it. Checking the
+/// internal rules finds it in more runs, and closer to its cause. This class knows no
+/// implementation. It rebuilds a [NodeView] of each node from its events, keeps one [CommittedLog]
+/// for the cluster, and passes each event to the checks that it concerns:
+///
+/// - [Elections] checks terms, votes and leaders.
+/// - [Logs] checks how logs change, and that nodes keep what they have acknowledged.
+/// - [Commits] checks which entries are committed, applied and read.
+/// - [Configurations] checks membership changes.
+/// - [ReadQuorums] checks that a leader confirms its leadership before it serves a read.
+///
+/// For example, n1 leads term 2 and reports a commit index of 5. [Commits] verifies that a majority
+/// has entry 5, and adds it to the committed log. If n3 later reports that it leads term 3 while
+/// its log ends at entry 4, that event violates Leader Completeness. No client has to read the lost
+/// entry.
+///
+/// A violation is thrown as a [ViolationException] at the event that proves it, unless [Waivers]
+/// exempts the invariant. Systems differ in what they report, so the checks depend on the declared
+/// [Feature]s, and [#describeCoverage] lists the invariants whose events never occurred. With
+/// [Feature#UNORDERED], the checks assume no order between the events of different nodes.
 public final class Invariants implements Observer {
   private final Set<Feature> features;
   private final List<NodeView> nodes;
