@@ -43,7 +43,7 @@ final class CommandFaults {
     private boolean isEnding;
     private int undos;
 
-    /// The time spent on undoing it while its node should have been serving.
+    /// The time spent on undoing the command while its node should have been serving.
     private long undoingNanos;
 
     Active(int entry, Fault fault, Runbook.Command command) {
@@ -86,7 +86,8 @@ final class CommandFaults {
     perform(next, command.task(), failure -> afterCommand(next, failure));
   }
 
-  /// Draws a family first, or one with many values would crowd out the others.
+  /// Draws one of the commands that `name` selects. It draws a family first, because a family with
+  /// many values would otherwise crowd out the others.
   private Runbook.Command draw(Runbook.Declaration name, TargetResolver random)
       throws MissedException {
     Map<String, List<Runbook.Command>> families =
@@ -153,8 +154,8 @@ final class CommandFaults {
     undo(own);
   }
 
-  /// Either step may need the other: a node that is down can't undo anything, and may not start
-  /// before the undo.
+  /// Undoes a command, and restarts its node if it has exited. Either step may need the other: a
+  /// node that is down can't undo anything, and may not start before the undo.
   private void undo(Active own) {
     if (!reconciler.shouldServe(own.node)) {
       later(() -> undo(own));

@@ -197,7 +197,7 @@ public final class Fault {
     return has(FaultEffect.FAILS_WRITES) && hazards().contains(Hazard.KILL);
   }
 
-  /// Returns whether its target deliberately leaves the leader with a majority.
+  /// Returns whether the target of this fault deliberately leaves the leader with a majority.
   public boolean sparesLeader() {
     return find(FaultOption.TARGET).equals(Optional.of(Target.Role.MINORITY_WITHOUT_LEADER));
   }

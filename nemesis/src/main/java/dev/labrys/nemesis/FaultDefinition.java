@@ -68,7 +68,8 @@ final class FaultDefinition {
     return this;
   }
 
-  /// Adds the target, and the roles from which random faults draw it. It is required otherwise.
+  /// Adds the target option, and the roles from which random faults draw it. Other faults must
+  /// specify their target.
   FaultDefinition targets(Target... roles) {
     return option(FaultOption.TARGET, roles);
   }

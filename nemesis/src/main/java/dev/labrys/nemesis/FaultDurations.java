@@ -22,7 +22,8 @@ final class FaultDurations {
     this.timeline = timeline;
   }
 
-  /// Ignores requests to the cluster, which it may never confirm.
+  /// Notes that the injection of a fault has begun. Instantaneous faults, membership changes and
+  /// commands are ignored, because the cluster may never confirm them.
   void begin(int entry, Fault fault) {
     if (!fault.isEvent() && !fault.changesMembers() && !fault.has(FaultEffect.RUNS_COMMAND)) {
       injections.put(entry, new Injection(timeline.nowNanos(), new CompletableFuture<>()));

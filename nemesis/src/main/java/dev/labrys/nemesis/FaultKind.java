@@ -567,7 +567,7 @@ public enum FaultKind {
     }
   }
 
-  /// Fails only if no target takes a snapshot.
+  /// Asks each target to take a snapshot, and fails only if none does.
   private static void takeSnapshots(Cluster cluster, Set<NodeId> targets) throws IOException {
     if (targets.stream().allMatch(node -> cluster.state(node) == NodeState.STOPPED)) {
       throw new IOException("the target is down");

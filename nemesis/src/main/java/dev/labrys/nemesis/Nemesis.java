@@ -228,7 +228,8 @@ public final class Nemesis {
     }
   }
 
-  /// A membership change may need later steps of the plan to complete.
+  /// Returns whether any fault is still being healed. Membership changes don't count, because they
+  /// may need later steps of the plan to complete.
   private boolean isHealing() {
     return durations.isDelaying()
         || healing.values().stream().anyMatch(each -> !each.fault().changesMembers());
@@ -462,7 +463,8 @@ public final class Nemesis {
     clock.holdWhile(() -> !isOver && condition.getAsBoolean());
   }
 
-  /// Returns the time for which the plan was held, or changed versions. This method is thread-safe.
+  /// Returns the time for which the plan was held, or spent on upgrades and downgrades. This method
+  /// is thread-safe.
   public long unforeseenNanos() {
     return clock.heldNanos() + rollouts.elapsedNanos();
   }

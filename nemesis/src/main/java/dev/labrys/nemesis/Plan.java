@@ -175,9 +175,9 @@ public record Plan(List<Step> steps, Ending ending) {
 
     /// An end that depends on other parts of the plan.
     enum Until implements Length {
-      /// Until the nested steps have completed.
+      /// The fault lasts until the nested steps have completed.
       DONE,
-      /// Until the plan ends.
+      /// The fault lasts until the plan ends.
       THE_END
     }
   }

@@ -334,8 +334,8 @@ final class Reconciler {
     }
   }
 
-  /// After a failed write, some servers log a crash and stop serving instead of exiting. They are
-  /// restarted like those that exit.
+  /// Returns whether a node may have stopped serving after a failed write. Some servers log a crash
+  /// instead of exiting, and are restarted like those that exit.
   private boolean hasDisabledItself(NodeId node) throws IOException {
     return nodesWithFailedWrites.contains(node)
         && cluster instanceof Cluster.Storage storage

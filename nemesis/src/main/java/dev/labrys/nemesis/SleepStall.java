@@ -29,10 +29,10 @@ public record SleepStall(
 
   /// Why the leader stalls.
   public enum Cause {
-    /// Its timers fire late. It commits the command, but the heartbeat that would tell the
+    /// The leader's timers fire late. It commits the command, but the heartbeat that would tell the
     /// followers is late.
     LATE_TIMERS,
-    /// Its process is frozen before the acknowledgments of the followers arrive.
+    /// The leader's process is frozen before the acknowledgments of the followers arrive.
     FROZEN_PROCESS
   }
 

@@ -151,9 +151,9 @@ final class Adversary {
     }
   }
 
-  /// Calls either `pass` or `drop`, now or later.
+  /// Decides the fate of a message, and calls either `pass` or `drop`, now or later.
   ///
-  /// @param connection that of the message, if it has one
+  /// @param connection the connection of the message, if it has one
   void route(Envelope envelope, @Nullable Connection connection, Runnable pass, Runnable drop) {
     Summary message = envelope.message().summary();
     if (message.kind() == Summary.Kind.VOTE_REQUEST) {
@@ -172,7 +172,8 @@ final class Adversary {
     }
   }
 
-  /// A leader that is stepping down must neither act on a request in the new term, nor forget it.
+  /// May send a write and a read to a leader just as it hears of a later term. A leader that is
+  /// stepping down must neither act on a request in the new term, nor forget it.
   private void raceWithStepDown(int receiver, Summary message) {
     ReplicaState state = situations.state(receiver);
     if (state.isLeader() && message.term() > state.term() && tactics.takes(RACING_REQUESTS)) {
@@ -181,9 +182,9 @@ final class Adversary {
     }
   }
 
-  /// May let a change reach nobody, only the nodes that it concerns, or only the others, before its
-  /// leader is replaced. A prompt retry would repair whatever that leaves behind, so requests are
-  /// withheld for a while.
+  /// Interferes with a membership change. It may let the change reach nobody, only the nodes that
+  /// it concerns, or only the others, before its leader is replaced. A prompt retry would repair
+  /// whatever that leaves behind, so requests are withheld for a while.
   void beforeMembershipChange(int leader, List<Integer> voters) {
     if (!tactics.takes(LOST_CHANGES)) {
       return;
@@ -424,8 +425,8 @@ final class Adversary {
     request(node, _ -> "put %s %d".formatted(KEY, ++writes));
   }
 
-  /// The read is not part of the history, but the invariants check it if the node reports when it
-  /// is served.
+  /// Sends a read to a node. The read is not part of the history, but the invariants check it if
+  /// the node reports when it is served.
   private void read(int node) {
     // A read that goes through the log would give every leader an entry of its own term.
     if (situations.areReadsReported()) {

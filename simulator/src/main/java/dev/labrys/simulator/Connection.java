@@ -80,7 +80,8 @@ final class Connection {
     }
   }
 
-  /// Earlier messages may still arrive, even after those of the sender's next connection.
+  /// Breaks the connection, and drops `lost` and all later messages. Earlier messages may still
+  /// arrive, even after those of the sender's next connection.
   private void breakAt(Segment lost) {
     while (inFlight.contains(lost)) {
       inFlight.removeLast().fate.drop().run();

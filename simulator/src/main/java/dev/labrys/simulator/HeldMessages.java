@@ -82,7 +82,8 @@ final class HeldMessages {
     }
   }
 
-  /// Appends are far more frequent than snapshots.
+  /// Draws whether to deliver a request late. Appends get a lower chance, because they are far more
+  /// frequent than snapshots.
   private boolean isLate(Summary message) {
     return switch (message.kind()) {
       case SNAPSHOT_REQUEST -> tactics.takes(LATE_REQUESTS);
@@ -92,7 +93,8 @@ final class HeldMessages {
     };
   }
 
-  /// A vote message waits for a deadline, or for another one, with which it then races.
+  /// Holds a vote message until a deadline, or until it can race with another vote message to the
+  /// same node.
   private void holdVote(Held vote) {
     hold(vote, 0.05, 1);
     List<Held> rivals = to(vote.receiver(), HELD_VOTES);

@@ -213,7 +213,8 @@ public final class SimClient implements AsyncClient {
     current.done.accept(new Response(reply, current.mayHaveTakenEffect));
   }
 
-  /// A request costs a whole server much more than a library.
+  /// Returns the delay before a retry. It may be longer for whole servers, whose requests cost much
+  /// more to simulate than those of a library.
   private long backoffNanos() {
     return simulation.processes().isPresent()
         ? Math.max(BACKOFF_NANOS, Math.min(timeoutNanos / 10, 4 * BACKOFF_NANOS))

@@ -142,10 +142,11 @@ final class SimNetwork {
     private final boolean isBetweenNodes;
     private final RandomGenerator random;
 
-    /// Null for a node's link to itself, which faults don't affect.
+    /// The name by which faults refer to this link; null for a node's link to itself, which faults
+    /// don't affect.
     private final @Nullable DirectedLink name;
 
-    /// Null if the link is healthy.
+    /// The impairment of this link; null if it is healthy.
     private @Nullable LinkState state;
 
     private long lastArrivalNanos;
@@ -177,7 +178,8 @@ final class SimNetwork {
       }
     }
 
-    /// Each client has its own connection, so only messages between nodes queue behind each other.
+    /// Schedules a delivery that preserves the order of the link. Each client has its own
+    /// connection, so only messages between nodes queue behind each other.
     private void inOrder(long delayNanos, Runnable arrive, Runnable drop) {
       long time = simulation.queue().now() + delayNanos;
       lastArrivalNanos = isBetweenNodes ? Math.max(time, lastArrivalNanos) : time;

@@ -62,7 +62,7 @@ public final class SimNode {
   private @Nullable CrashPoint crashPoint;
   private Consumer<FaultEffect> onDamage = _ -> {};
 
-  /// Changes whenever the node's connections break.
+  /// A counter that changes whenever the node's connections break.
   private long epoch;
 
   private boolean isUp;
@@ -77,7 +77,7 @@ public final class SimNode {
 
   /// An input that waits for the node.
   ///
-  /// @param envelope null unless it is a message
+  /// @param envelope the envelope of the input; null unless the input is a message
   private record Queued(Input input, @Nullable Envelope envelope) {}
 
   /// Crashes a node right after one of its outputs, and restarts it immediately.
@@ -346,8 +346,8 @@ public final class SimNode {
     }
   }
 
-  /// Instrumentation is not queued, so that it neither counts toward a crash point nor is lost in a
-  /// crash.
+  /// Queues an output of the node. Instrumentation is not queued, so that it neither counts toward
+  /// a crash point nor is lost in a crash.
   private void collect(Output output) {
     if (output instanceof Output.Probe
         || output instanceof Output.InjectedError
@@ -425,7 +425,8 @@ public final class SimNode {
     }
   }
 
-  /// A node that has seen an error may exit. One that can't see it behaves as if it did that.
+  /// Returns whether the node exits at this output because of a disk error. A node that has seen an
+  /// error may exit, and one that can't be told of the error is treated as if it had exited.
   private boolean exitsOnDiskError(Output output) {
     return output instanceof Output.Write
         ? disk.isFailing() && !failsOnlySyncs()
@@ -541,7 +542,8 @@ public final class SimNode {
     enqueue(new Input.Timer(id));
   }
 
-  /// Messages that are in flight still reach the new process, as they may with retries or UDP.
+  /// Crashes the node, and restarts it at once. Messages that are in flight still reach the new
+  /// process, as they may with retries or UDP.
   private void crashAndRestart(CrashPoint point) {
     crashPoint = null;
     if (point.losesPower()) {

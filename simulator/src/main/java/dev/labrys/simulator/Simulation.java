@@ -154,7 +154,7 @@ public final class Simulation implements AutoCloseable {
     return Math.min(nanos, Long.MAX_VALUE - originNanos) + originNanos;
   }
 
-  /// Passes something between the clients and a node, unless their link loses it.
+  /// Transmits a request or a reply between the clients and a node, unless their link loses it.
   public void transmit(int node, boolean isRequest, Runnable arrive) {
     network.transmit(
         isRequest ? SimNetwork.CLIENTS : node, isRequest ? node : SimNetwork.CLIENTS, arrive);

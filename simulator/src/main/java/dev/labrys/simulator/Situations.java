@@ -358,8 +358,8 @@ final class Situations implements Observer {
     wake(Optional.of(situation), actor, peer);
   }
 
-  /// Listeners run a nanosecond later, so that their faults also follow the step if a schedule
-  /// repeats them.
+  /// Notifies the listeners that wait for a situation. They run a nanosecond later, so that their
+  /// faults also follow the step if a schedule repeats them.
   private void wake(Optional<Situation> situation, int actor, int peer) {
     List<Listener> listeners = waiting.remove(situation);
     if (listeners != null) {

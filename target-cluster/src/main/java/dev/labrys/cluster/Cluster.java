@@ -229,7 +229,7 @@ public interface Cluster extends Extensible, AutoCloseable {
     void expectHalt(NodeId node);
   }
 
-  /// Has notes for the user.
+  /// A cluster that has notes for the user.
   interface Remarks {
     /// Returns the notes for the user that have accumulated since the last call. They describe
     /// events other than injected faults, for example that a node rejected corrupted files and had

@@ -51,8 +51,8 @@ public record CrashTrigger(After after, long chanceMillionths, Loss loss, int po
     SNAPSHOT_MESSAGE,
     /// One of the first writes after the node has reported a new term.
     TERM_WRITE,
-    /// One of the first writes after it has reported a truncation, a configuration, or a snapshot
-    /// from another node.
+    /// One of the first writes after the node has reported a truncation, a configuration, or a
+    /// snapshot from another node.
     RARE_WRITE;
 
     private Set<Capability> needs() {

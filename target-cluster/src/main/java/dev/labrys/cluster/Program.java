@@ -105,7 +105,7 @@ public interface Program extends Extensible {
     void takeSnapshot(NodeId node, Function<String, Address> ports) throws IOException;
   }
 
-  /// May require that a removed node returns as a new one.
+  /// A program that may require a removed node to return as a new one.
   interface Rejoining {
     /// Returns whether a removed node exits, and can be added again only with an empty data folder.
     boolean rejoinsEmpty();

@@ -27,6 +27,6 @@ public interface Ticker {
   /// Returns the time since an arbitrary origin.
   long nanos();
 
-  /// Returns false if the thread was interrupted.
+  /// Sleeps for `duration`. Returns false if the thread was interrupted.
   boolean sleep(Duration duration);
 }

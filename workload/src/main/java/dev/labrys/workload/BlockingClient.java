@@ -74,7 +74,7 @@ final class BlockingClient implements AdaptiveTimeout.TimedClient {
     }
   }
 
-  /// Returns false if `call` has been abandoned.
+  /// Marks the end of `call`. Returns false if it has been abandoned.
   private synchronized boolean end(Call call) {
     // Clear the interrupt: it was meant for this call, not for the thread's next task.
     boolean _ = Thread.interrupted();

@@ -289,7 +289,7 @@ public final class ClientPool implements AutoCloseable {
     return untilNanos;
   }
 
-  /// Returns false if the retry must wait for a client.
+  /// Tries to start a retry. Returns false if it must wait for a client.
   private boolean start(Retry retry) {
     Request failed = retry.failed();
     Optional<Slot> free =

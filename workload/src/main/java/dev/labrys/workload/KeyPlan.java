@@ -14,7 +14,7 @@ package dev.labrys.workload;
 public record KeyPlan(
     int keys, int clientsPerKey, int actionsPerKey, long lifetimeNanos, Skew skew) {
 
-  /// As [#clientsPerKey], means that all clients share the keys.
+  /// The value of [#clientsPerKey] with which all clients share the keys.
   public static final int ALL = Integer.MAX_VALUE;
 
   public KeyPlan {

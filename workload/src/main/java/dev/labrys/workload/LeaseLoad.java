@@ -10,15 +10,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
-/// Each client obtains a lease, attaches keys to it and renews it for a while, and then revokes or
-/// abandons it. Meanwhile, it reads the keys of its own and other recent leases.
+/// The generator of the workload for leases. Each client obtains a lease, attaches keys to it and
+/// renews it for a while, and then revokes or abandons it. Meanwhile, it reads the keys of its own
+/// and other recent leases.
 ///
 /// @param held the current lease of each client
 /// @param nextKey the number of the next lease, which is the key of its actions
 record LeaseLoad(Map<Integer, Held> held, long nextKey) implements Generator {
   static final String MODEL = "lease";
 
-  /// The last one outlives most runs, so that the final reads must find its keys.
+  /// The times to live of leases. The last one outlives most runs, so that the final reads must
+  /// find its keys.
   private static final List<Integer> TTL_SECONDS = List.of(2, 2, 3, 600);
 
   private static final long MAX_HOLD_NANOS = TimeUnit.SECONDS.toNanos(8);

@@ -67,8 +67,8 @@ record RevisionLoad(String model, int keys, double compactionRate, long uniqueVa
     return new RevisionLoad(model, keys, rate, uniqueValue + MAX_STEPS, seen);
   }
 
-  /// Only odd keys are deleted, so no deletion with an unknown outcome can hide the loss of the
-  /// others.
+  /// Draws an update. Only odd keys are deleted, so no deletion with an unknown outcome can hide
+  /// the loss of the others.
   private Action update(int size, boolean isTransaction, RandomGenerator random) {
     List<Value> conditions = new ArrayList<>();
     List<Value> steps = new ArrayList<>();

@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/// Even clients change the store, and odd clients watch it. Watchers send nothing else, because a
-/// timeout would close their connection. Half of them keep their watch for as long as possible.
+/// The generator of the workload for watches. Even-numbered clients change the store, and
+/// odd-numbered clients watch it. Watchers send nothing else, because a timeout would close their
+/// connection. Half of them keep their watch for as long as possible.
 ///
 /// @param watchers the state of each client that has tried to open a watch
 record WatchLoad(RevisionLoad store, Map<Integer, Watcher> watchers, long nextId)

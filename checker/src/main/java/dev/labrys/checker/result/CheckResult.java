@@ -53,11 +53,11 @@ public sealed interface CheckResult {
   /// What is known about a result, beyond its status.
   enum Qualifier {
     NONE,
-    /// It does not fail the run, but the check had nothing to examine.
+    /// The check had nothing to examine, which does not fail the run.
     UNCHECKED,
-    /// It is inconclusive, and a measurement shows that the host is the cause.
+    /// The result is inconclusive, and a measurement shows that the host is the cause.
     HOST,
-    /// It is inconclusive, and the system may be at fault however busy the host was.
+    /// The result is inconclusive, and the system may be at fault however busy the host was.
     ANOMALY
   }
 

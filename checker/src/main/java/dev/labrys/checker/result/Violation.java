@@ -94,7 +94,8 @@ public record Violation(
     UNSTABLE_LEADERSHIP("unstable leadership"),
     /// An admin operation kept failing on a healthy cluster for longer than the recovery bound.
     FAILED_ADMIN_OPERATION("failed admin operation"),
-    /// A running node that promises to answer every request did not, on a healthy cluster.
+    /// A running node of a healthy cluster left a request unanswered, although it promises to
+    /// answer every request.
     UNANSWERED_REQUEST("unanswered request");
 
     private final String label;

@@ -41,7 +41,8 @@ final class Batch {
   private final Budget budget;
   private final Deadline deadline;
 
-  /// Is held while a worker waits for idle processors, so that runs are added one at a time.
+  /// The lock that is held while a worker waits for idle processors, so that runs are added one at
+  /// a time.
   private final Lock admission = new ReentrantLock();
 
   /// The new findings that have not been passed to the listener.

@@ -5,8 +5,8 @@ import java.util.function.Predicate;
 /// How many runs of a stream to perform.
 ///
 /// @param deadline stops the runs in progress, which then count only if they have a violation
-/// @param lastStart after which no run starts
-/// @param isEnough has the effect of the deadline as soon as it holds for the results
+/// @param lastStart the deadline after which no run starts
+/// @param isEnough tests the results so far, and stops the runs like `deadline` once it holds
 public record Budget(
     Deadline deadline, Deadline lastStart, long maxRuns, Predicate<Tally> isEnough) {
   public static Budget until(Deadline deadline) {

@@ -51,9 +51,9 @@ public final class Campaign {
 
   /// The result of one run.
   ///
-  /// @param experiment empty if it failed to execute
+  /// @param experiment the experiment of the run; empty if the run failed to execute
   record Result(Tally tally, Optional<Experiment> experiment) {
-    /// That of a run that was cut short.
+    /// The result of a run that was cut short.
     static final Result NONE = new Result(Tally.EMPTY, Optional.empty());
   }
 
@@ -74,7 +74,7 @@ public final class Campaign {
 
   /// Performs `runs`, which concurrent calls may share, and reports new findings meanwhile.
   ///
-  /// @param listener is called on this thread
+  /// @param listener receives each new finding on the calling thread
   public Tally perform(Iterator<PlannedRun> runs, Budget budget, Listener listener)
       throws IOException {
     new Batch(this, runs, budget).perform(listener);
@@ -164,6 +164,7 @@ public final class Campaign {
         && executor.warnings().containsAll(reply.warnings());
   }
 
+  /// Returns the result of a run that failed to execute, or no result if it was being stopped.
   /// Stopping a real run can make it fail, and so can an interrupt, which reaches child processes
   /// too.
   private Result failure(Tally result, Deadline deadline) {

@@ -60,7 +60,8 @@ public record CampaignOutcome(Status status, List<String> reasons) {
     return against(Status.INCONCLUSIVE, tally.problems());
   }
 
-  /// Returns what no number of valid runs can make up for, besides findings.
+  /// Returns the outcome of the problems, other than findings, that prevent a pass however many
+  /// runs are valid.
   public static CampaignOutcome obstacles(Tally tally) {
     return tally.undecided().stream()
         .filter(Undecided::preventsPass)

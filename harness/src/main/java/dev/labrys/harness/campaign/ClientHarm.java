@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/// Tells whether clients are harmed in a run whose violation only the nodes show. A simulation ends
-/// at such a violation, so it is repeated to its end.
+/// Determines whether a violation that only the events of nodes show also harms clients. A
+/// simulation normally ends at such a violation, so the run is repeated and continued to its end.
 final class ClientHarm {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String UNKNOWN =
@@ -66,7 +66,9 @@ final class ClientHarm {
     return isChecked ? scope + ", clients see no violation." : UNKNOWN;
   }
 
-  /// A shrunk run is often too small to be valid, although all that its clients saw was checked.
+  /// Returns whether a check result leaves open that clients were harmed. Most vacuous results do
+  /// not: a shrunk run is often too small to be valid, although all that its clients saw was
+  /// checked.
   private static boolean mayHideHarm(CheckResult result) {
     return switch (result.status()) {
       case VALID, INVALID -> false;

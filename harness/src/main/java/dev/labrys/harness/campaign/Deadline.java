@@ -9,7 +9,8 @@ import java.util.function.BooleanSupplier;
 /// The end of some work. A command has one deadline, and each of its steps derives an earlier one
 /// from it, so the time limit and an interrupt reach all of them. Thread-safe.
 public final class Deadline {
-  /// Leaves room for arithmetic on [System#nanoTime].
+  /// The longest time limit, which is small enough not to overflow in arithmetic on
+  /// [System#nanoTime].
   private static final Duration MAX_TIME = Duration.ofDays(36_500);
 
   private final long nanos;

@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The like violations of many runs.
+/// A group of equivalent violations from any number of runs.
 ///
 /// @param id the [name][KnownFindings#id] by which it is accepted, and recognized in later nights
-/// @param violation that of the first run
-/// @param runs the number of runs that showed them
+/// @param violation the violation of the first run
+/// @param runs the number of runs that showed the finding
 /// @param groups the [groups][RunId#group] of those runs
 /// @param circumstances what those runs have in common
 /// @param saved the first run, once it is saved
@@ -40,12 +40,13 @@ public record Finding(
           .thenComparing(Finding::firstRun, RunId.ORDER)
           .thenComparing(Finding::id);
 
-  /// What keeps like violations apart, so that an old bug does not hide a new one.
+  /// The attributes that separate similar violations into different findings, so that an old bug
+  /// does not hide a new one.
   ///
   /// @param known the entry that accepts them; empty if they are new
   /// @param reports the bug reports whose symptoms they have, which do not accept them
   /// @param cause the name of the bug that is proven to have caused them
-  /// @param fileSystem that of simulated servers, if a fault has cut the power
+  /// @param fileSystem the file system of simulated servers, if a fault has cut the power
   public record Labels(
       Optional<KnownFinding> known,
       List<String> reports,
@@ -54,7 +55,8 @@ public record Finding(
 
   /// Identifies a finding.
   ///
-  /// @param violation empty if the cause is known, whose symptoms are then one finding
+  /// @param violation the identity of the violation; empty if the cause is known, so that all
+  ///   symptoms of one bug form one finding
   public record Key(String id, Optional<Violation.Id> violation, Labels labels) {}
 
   /// The saved runs of a finding.
@@ -62,13 +64,14 @@ public record Finding(
   /// @param directories the names of their directories: the original, and then the shrunk one
   /// @param story the story of the last of them
   /// @param source the line of code to which that story points
-  /// @param options those that a command needs to repeat them
+  /// @param options the options that a command needs to repeat them
   public record Saved(
       List<String> directories,
       Story story,
       Optional<SourceLines.Location> source,
       List<String> options) {
-    /// Returns these runs as copies from a shard, which must not suggest options such as `--trust`.
+    /// Returns a copy for runs that were copied from a shard into other directories. It has no
+    /// options, because runs from elsewhere must not suggest one such as `--trust`.
     public Saved in(List<String> others) {
       return new Saved(others, story, source, List.of());
     }
@@ -116,12 +119,12 @@ public record Finding(
     return labels.known().isEmpty();
   }
 
-  /// Returns the narrowest entry of a `known` list that accepts it in any run.
+  /// Returns the narrowest entry of a `known` list that accepts this finding in any run.
   public String knownEntry() {
     return labels.cause().isPresent() ? id : KnownFinding.of(violation).toString();
   }
 
-  /// Returns a name that tells it from the other findings in its system.
+  /// Returns a name that distinguishes this finding from the others in its system.
   public String title() {
     String detail = violation.place().isEmpty() ? violation.property() : violation.place();
     return violation.title()

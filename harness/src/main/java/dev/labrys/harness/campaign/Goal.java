@@ -15,9 +15,9 @@ public record Goal(Kind kind, List<Symptom> symptoms) {
   /// What is expected of the system.
   public enum Kind {
     CORRECT,
-    /// The user knows that it has a violation.
+    /// The user knows that the system has a violation.
     VIOLATION,
-    /// It is broken on purpose, to show that its tests can fail.
+    /// The system is broken on purpose, to show that its tests can fail.
     CANARY
   }
 

@@ -69,7 +69,7 @@ public final class Hints implements AutoCloseable {
   /// Returns the hints for a violation of a run.
   ///
   /// @param others further runs with that violation
-  /// @throws IOException with the reason if there are none
+  /// @throws IOException if there are no hints; the message gives the reason
   public Result of(Experiment failing, Violation.Id id, List<Experiment> others, Deadline deadline)
       throws IOException {
     Map<Block, Double> recent = recentBlocks(failing, id, deadline);
@@ -153,7 +153,8 @@ public final class Hints implements AutoCloseable {
     return Math.log((passes + 1.0) / (passing.getOrDefault(block, 0) + 1));
   }
 
-  /// Without any rare code in one of two runs, nothing tells them apart.
+  /// Returns the weighted cosine similarity of the code that two runs executed. It is 1 if either
+  /// has no rare code, because nothing then tells them apart.
   private double similarity(Set<Block> first, Set<Block> second) {
     double norm = Math.sqrt(weight(first.stream()) * weight(second.stream()));
     return norm == 0 ? 1 : weight(first.stream().filter(second::contains)) / norm;

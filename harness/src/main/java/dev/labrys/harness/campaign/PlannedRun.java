@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// An element of the stream of a campaign.
+/// A run that a campaign is to perform.
 ///
-/// @param experiment is called on the thread that performs the run
+/// @param experiment supplies the experiment, on the thread that performs the run
 public record PlannedRun(RunId id, Supplier<Experiment> experiment) {
   /// Returns a run of an experiment, which is a probe if it has been shrunk.
   public static PlannedRun of(long number, String group, Experiment experiment) {

@@ -67,7 +67,7 @@ public final class RunExecutor {
   }
 
   /// @param parent the directory in which run folders are created
-  /// @param cluster that of the runs, which may differ from it in size and settings
+  /// @param cluster the cluster under test; individual runs may change its size and settings
   /// @param parallel the number of concurrent runs
   /// @throws InvalidInputException if the cluster does not allow that many
   public RunExecutor(Path parent, Drivers drivers, ClusterPlan cluster, int parallel) {
@@ -219,7 +219,8 @@ public final class RunExecutor {
     return new Worker(drivers, workerWarnings::add);
   }
 
-  /// Returns what has slowed the runs, or kept violations from being attributed to known bugs.
+  /// Returns warnings about what has slowed the runs, or kept violations from being attributed to
+  /// known bugs.
   List<String> warnings() {
     return Stream.of(workerWarnings, replayer.warnings(), triage.warnings())
         .flatMap(Collection::stream)

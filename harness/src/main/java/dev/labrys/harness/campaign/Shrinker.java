@@ -79,7 +79,8 @@ public final class Shrinker {
   private final Violation.Id id;
   private final Optional<KnownFinding> known;
 
-  /// Is preserved too, so that a new bug does not shrink to a known one with the same symptom.
+  /// The known bug that caused the violation, if any. Candidates must have the same cause, so that
+  /// a new bug does not shrink to a known one with the same symptom.
   private final Optional<String> cause;
 
   private final String name;

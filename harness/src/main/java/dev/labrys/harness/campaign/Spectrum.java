@@ -30,8 +30,10 @@ final class Spectrum implements Observer {
   /// @param isSuperseded whether a later term has had a leader
   record Context(Event.Role role, boolean isVoter, boolean isSettled, boolean isSuperseded) {}
 
-  /// @param name as in [Output.Ran]
-  /// @param context empty for any
+  /// A block of code, and the state in which it ran.
+  ///
+  /// @param name the name of the block, as in [Output.Ran]
+  /// @param context the state of the node; empty for any state
   record Block(String name, Optional<Context> context) {
     Block inAnyContext() {
       return new Block(name, Optional.empty());
@@ -46,7 +48,8 @@ final class Spectrum implements Observer {
     }
   }
 
-  /// Most steps run the same blocks as an earlier one.
+  /// The blocks that a node ran in one step. They are kept unparsed, because most steps run the
+  /// same blocks as an earlier one.
   private record Report(int node, Context context, String names) {
     Stream<Block> blocks() {
       return Stream.of(names.split(" ", -1))

@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 
 /// What some runs have exercised. It is reported, but does not affect the verdict.
 ///
-/// @param versions those of the system, if it reports them
+/// @param versions the versions of the system, if it reports them
 /// @param slowestRecoveryNanos the longest recovery after a fault; 0 if none was measured
 /// @param partlyAuditedRuns the number of valid runs of real nodes in which a replica was not
 ///   audited
 /// @param loadNanos the time for which the valid runs were under load
-/// @param judgedNanos the part of it in which their liveness was judged
+/// @param judgedNanos the part of that time in which their liveness was judged
 /// @param trends an example for each subject
 public record Statistics(
     List<String> versions,

@@ -99,7 +99,9 @@ public record Tally(
         .orElse(tally);
   }
 
-  /// A node that the host has killed also explains why, say, a fault could not be injected.
+  /// Returns whether a problem of the host can explain why a run has no verdict. Any check may show
+  /// that problem: a node that the host has killed also explains why, say, a fault could not be
+  /// injected.
   private static boolean isExplainedByHost(CheckResult obstacle, RunResult result) {
     RunEvents events = result.record().events();
     return !obstacle.isAnomaly()

@@ -47,8 +47,8 @@ public final class Triage {
 
   /// What is known about the cause of a violation.
   ///
-  /// @param reports that of the cause, or else those of all bugs with this symptom that no replay
-  ///   has ruled out
+  /// @param reports the bug report of the cause or, if no cause is proven, the reports of all bugs
+  ///   with this symptom that no replay has ruled out
   /// @param cause the name of the bug that is proven to be the cause
   public record Attribution(List<String> reports, Optional<String> cause) {
     static final Attribution NONE = new Attribution(List.of(), Optional.empty());
@@ -99,7 +99,7 @@ public final class Triage {
 
   @FunctionalInterface
   interface Replayer {
-    /// Returns empty if the run can't be performed.
+    /// Replays a run with the given fixes. Returns empty if the run can't be performed.
     Optional<ProbedRun> replay(Experiment experiment, Fixes fixes);
   }
 

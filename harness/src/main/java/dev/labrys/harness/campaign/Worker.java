@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 /// It may decline any run. The caller then performs that run with the adapter in a child process,
 /// where a hang or an abort is diagnosed.
 public final class Worker implements AutoCloseable {
-  /// Stands for the file in errors of the JSON parser.
+  /// The placeholder for a file name in errors of the JSON parser.
   static final Path SOURCE = Path.of("worker");
 
-  /// Fewer runs don't pay for the start of a JVM.
+  /// The number of runs before a worker is started. Fewer runs don't pay for the start of a JVM.
   static final int RUNS_BEFORE_START = 3;
 
   private static final int MAX_FAILURES = 3;
@@ -69,7 +69,7 @@ public final class Worker implements AutoCloseable {
 
   /// The result of a run.
   ///
-  /// @param warnings those of the triage
+  /// @param warnings the warnings of [Triage]
   /// @param probes the bugs whose faulty conditions have occurred
   public record Reply(Tally tally, List<String> warnings, Set<String> probes) {}
 

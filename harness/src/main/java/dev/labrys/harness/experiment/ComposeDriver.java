@@ -59,7 +59,7 @@ record ComposeDriver(ClusterPlan plan, ComposeSpec spec, Workspace workspace)
     return Optional.empty();
   }
 
-  /// The file may prescribe a subnet, which only one network can have.
+  /// Returns 1, because the Compose file may prescribe a subnet, which only one network can have.
   @Override
   public int parallelRuns(int processors) {
     return 1;

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /// The first event in which a replay differs from the run that it repeats.
 ///
-/// @param saved empty if that run has ended
-/// @param replayed likewise
+/// @param saved the event of the saved run; empty if that run has ended
+/// @param replayed the event of the replay; empty if the replay has ended
 public record Divergence(Optional<Trace.Line> saved, Optional<Trace.Line> replayed) {
   /// Compares the recorded events of two simulated runs; empty if they are the same.
   public static Optional<Divergence> between(RunRecord saved, RunRecord replay) throws IOException {
@@ -60,8 +60,8 @@ public record Divergence(Optional<Trace.Line> saved, Optional<Trace.Line> replay
     return found.stream().findFirst();
   }
 
-  /// Omits the outputs with line numbers, which a print statement shifts. A crash still shows as a
-  /// stop.
+  /// Reads the events to compare. It omits the outputs with line numbers, which a print statement
+  /// shifts. A crash still shows as a stop.
   private static void read(RunRecord record, Consumer<Trace.Line> lines) throws IOException {
     record.replay(
         Long.MAX_VALUE,

@@ -73,7 +73,8 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
     return new FaultPlan(new Plan(steps, plan.ending()), List.copyOf(omitted), losesMinority);
   }
 
-  /// Uses only a kind of fault that the plan has anyway, and at most two thirds of its time.
+  /// Returns the step that makes a minority unavailable, if the run demands one. The step may use
+  /// only a kind of fault that the plan already has, and at most two thirds of the plan's time.
   private static Optional<Plan.Step> minorityLoss(
       Experiment experiment, Capabilities capabilities) {
     Experiment.NemesisPlan nemesis = experiment.nemesis();

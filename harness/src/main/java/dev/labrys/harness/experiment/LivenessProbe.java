@@ -28,7 +28,7 @@ final class LivenessProbe {
   /// A run waits for the decision of a window for at most this many bounds.
   private static final int MAX_BOUNDS = 3;
 
-  /// It also waits for up to this long while the host stalls.
+  /// The maximum additional time for which a run waits while the host stalls.
   private static final long MAX_STALLED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   /// The number of writes after the faults, and of successes of each model, before a run may end
@@ -56,7 +56,8 @@ final class LivenessProbe {
   private volatile boolean isQuiet;
   private volatile boolean holdsPlan;
 
-  /// @param rate that of the load, of which retries take at most half; 0 means unlimited
+  /// @param rate the request rate of the load, of which retries take at most half; 0 means
+  ///   unlimited
   LivenessProbe(RunRecorder recorder, Timeline timeline, double rate) {
     this.events = recorder.events();
     this.timeline = timeline;

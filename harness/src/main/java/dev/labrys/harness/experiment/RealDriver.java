@@ -19,7 +19,8 @@ public sealed interface RealDriver extends Driver
   /// @throws IOException if a node is not ready in time or no container engine is available
   StartedCluster start(RunFolder folder, Seed seed, Set<Capability> needs) throws IOException;
 
-  /// Real nodes are often idle, so there can be more runs than processors.
+  /// Returns how many runs may execute at once. Real nodes are often idle, so there can be more
+  /// runs than processors.
   @Override
   default int parallelRuns(int processors) {
     return Math.min(CLUSTERS_PER_CPU * processors, MAX_CLUSTERS);

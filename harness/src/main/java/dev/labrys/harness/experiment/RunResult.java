@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// The record of a run and its check results.
 ///
 /// @param conclusion the worst of all check results
-/// @param invariants those that were checked
+/// @param invariants the invariants that were checked
 public record RunResult(
     Conclusion conclusion,
     List<CheckResult> checkResults,
@@ -51,8 +51,8 @@ public record RunResult(
         .toList();
   }
 
-  /// Returns the violation that this run was saved for in `folder`. If that names none, this is the
-  /// first new one, or else the first.
+  /// Returns the violation for which this run was saved in `folder`. If the folder names none,
+  /// returns the first new violation, or else the first known one.
   public Optional<Violation> mainViolation(RunFolder folder) throws IOException {
     List<Violation> unknown = newViolations(folder.readExperiment().huntContext());
     return folder

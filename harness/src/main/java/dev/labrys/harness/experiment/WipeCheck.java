@@ -51,7 +51,7 @@ final class WipeCheck {
   private final Cluster cluster;
   private final Experiment.ClusterPlan plan;
 
-  /// A final read, and the way to the node that it is sent to.
+  /// A final read, and the route to the node that receives it.
   private record Read(Action action, NodeId node, boolean isLocal) {
 
     boolean isDestructive() {

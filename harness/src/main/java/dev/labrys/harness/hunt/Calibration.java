@@ -35,12 +35,12 @@ import java.util.stream.Stream;
 /// A harmless edit, such as one more random draw, changes a run as a new seed does. What matters is
 /// therefore not that a plan has failed once, but how many failures it yields per second.
 public final class Calibration {
-  /// It checks the candidates, measures them, hunts for better ones, and measures those. Each phase
-  /// takes at most about as long as the test.
+  /// The maximum number of phases. A calibration checks the candidates, measures them, hunts for
+  /// better ones, and measures those. Each phase takes at most about as long as the test.
   public static final int MAX_PHASES = 4;
 
-  /// A shrunk plan is fast, but its fixed times depend on the timeouts of the code, and it is no
-  /// evidence for a pass. So a test has a second plan.
+  /// The number of plans in a test. A shrunk plan is fast, but its fixed times depend on the
+  /// timeouts of the code, and it is no evidence for a pass, so a test has a second plan.
   private static final int PLANS = 2;
 
   private static final int MAX_HUNTED_PLANS = 6;
@@ -61,9 +61,9 @@ public final class Calibration {
   ///
   /// @param cause the known bug whose failures were counted; empty for a new finding
   /// @param seeds the number of new seeds that the test should try
-  /// @param time about how long these take
+  /// @param time the approximate time that those seeds take
   /// @param tally the results of the measurement
-  /// @param others its findings that the test is not for
+  /// @param others the findings of the measurement other than the one being tested
   public record Result(
       List<Experiment> plans,
       Optional<String> cause,

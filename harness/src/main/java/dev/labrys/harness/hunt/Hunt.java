@@ -35,7 +35,7 @@ public record Hunt(
 
   /// The budget for shrinking.
   ///
-  /// @param time that for all findings; empty for results that don't depend on the clock
+  /// @param time the time for all findings; empty for results that don't depend on the clock
   /// @param runs the number of runs for each finding
   public record Shrinking(Optional<Duration> time, long runs) {
     public static final Shrinking NONE = new Shrinking(Optional.of(Duration.ZERO), 0);

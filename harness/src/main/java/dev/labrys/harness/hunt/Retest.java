@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 /// schedule, and may make a run pass by chance.
 ///
 /// @param saved the runs that showed the finding
-/// @param plans those of them to repeat with new seeds
+/// @param plans the saved runs to repeat with new seeds
 /// @param seeds the number of new seeds, which the plans share
-/// @param invariant the one that the finding violated, which must be checked for a pass
+/// @param invariant the invariant that the finding violated, which must be checked for a pass
 /// @param test the regression test that they come from, which stops at its first failure
 public record Retest(
     List<Experiment> saved,
@@ -54,7 +54,7 @@ public record Retest(
         Optional.empty());
   }
 
-  /// Returns the first of `others` that is not shrunk, if `run` is.
+  /// If `run` is shrunk, returns the first of `others` that is not.
   public static Optional<Experiment> original(Experiment run, List<Experiment> others) {
     return others.stream().filter(other -> run.isShrunk() && !other.isShrunk()).findFirst();
   }

@@ -7,8 +7,8 @@ import java.util.List;
 
 /// Whether a system is affected by the sleep stall.
 ///
-/// @param status invalid if it is, because the stall violates liveness under the promise
-///   `idle-periods`
+/// @param status invalid if the system is affected, because the stall violates liveness under the
+///   promise `idle-periods`
 public record StallAnswer(Status status, String verdict, String explanation) {
   /// Draws the conclusion from at least one run. A stall counts, whatever else has happened.
   public static StallAnswer of(List<StallRun> runs) {

@@ -29,8 +29,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Dozens of short terms. Each tactic is used in only some runs, because those that one bug needs
-/// get in the way of another.
+/// The scenarios in which the adversary forces dozens of short terms. Each tactic is used in only
+/// some runs, because those that one bug needs get in the way of another.
 final class Adversarial {
   static final Scenario SCENARIO =
       new Scenario(
@@ -40,7 +40,8 @@ final class Adversarial {
           List.of(Need.VIRTUAL_TIME, Need.SPARE_NODE, Need.fault(ADVERSARY.on(ALL))),
           Adversarial::draw);
 
-  /// Only the tactics that make logs diverge. Independent draws would rarely leave out all others.
+  /// The scenario that uses only the tactics that make logs diverge. Independent draws would rarely
+  /// leave out all others.
   static final Scenario DIVERGENCE =
       new Scenario(
           "divergent-logs",
@@ -49,7 +50,8 @@ final class Adversarial {
           SCENARIO.needs(),
           Adversarial::drawDivergence);
 
-  /// Independent stalls rarely last from a write until the next leader overrules it.
+  /// The scenario in which leaders change while writes wait for a slow disk. Independent stalls
+  /// rarely last from a write until the next leader overrules it.
   static final Scenario PENDING_WRITES =
       new Scenario(
           "pending-writes",

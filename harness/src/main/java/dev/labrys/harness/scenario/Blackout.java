@@ -13,7 +13,8 @@ import dev.labrys.nemesis.TimeRange;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// When no running node has the data, everything depends on recovery from disk.
+/// The scenario in which all or most nodes are killed or lose power. When no running node has the
+/// data, everything depends on recovery from disk.
 final class Blackout {
   static final Scenario SCENARIO =
       new Scenario(

@@ -31,7 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// One to three faults hit the nodes of a step, the first of them before anything else happens.
+/// The scenarios in which a burst of one to three faults hits the nodes involved in a step of the
+/// simulation. The first fault is injected before anything else happens.
 final class Bursts {
   static final Scenario AT_STEPS =
       new Scenario(

@@ -27,7 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Changes the requested membership again before the last change is complete.
+/// The scenario that changes the requested membership again before the last change is complete.
 final class Churn {
   static final Scenario SCENARIO =
       new Scenario(
@@ -76,8 +76,8 @@ final class Churn {
     return run.intense(steps, run.cluster().profile().warmUp, end);
   }
 
-  /// One node comes and goes while others miss the changes, until another is lost for good. Every
-  /// configuration has at least three voters, and so keeps a majority.
+  /// Draws a run in which one node comes and goes while others miss the changes, until another is
+  /// lost for good. Every configuration has at least three voters, and so keeps a majority.
   private static Experiment drawWithLostNode(RunBuilder run) {
     Draw draw = run.draw();
     double end = 10;
@@ -101,8 +101,9 @@ final class Churn {
         plan, end, nodes.get(1), List.of(Situation.MIXED_CONFIGURATIONS), draw.between(6, end));
   }
 
-  /// One node is demoted or removed for good, often while it is away. Reverting the change would
-  /// repair a learner that is stuck, and hide a change that is always refused.
+  /// Draws a run in which one node is demoted or removed for good, often while it is away.
+  /// Reverting the change would repair a learner that is stuck, and hide a change that is always
+  /// refused.
   private static Experiment drawWithLastingChange(RunBuilder run, FaultKind kind) {
     Draw draw = run.draw();
     double end = 8;

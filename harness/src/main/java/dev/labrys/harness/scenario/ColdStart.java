@@ -7,7 +7,7 @@ import dev.labrys.nemesis.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Faults that begin before there is a leader.
+/// The scenario in which faults begin before there is a leader.
 final class ColdStart {
   static final Scenario SCENARIO =
       new Scenario(

@@ -24,7 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Crashes at each write, sync and rename of the rare updates of a server's files.
+/// The scenarios that crash a node at each write, sync and rename of the rare updates of a server's
+/// files.
 final class CrashPointScenarios {
   private static final List<Need> NEEDS =
       List.of(Need.SIMULATED_SERVERS, Need.fault(CRASH_POINT.example()));
@@ -37,8 +38,8 @@ final class CrashPointScenarios {
           NEEDS,
           CrashPointScenarios::firstStart);
 
-  /// No peer can repair a single node, and its runs cost a fraction. Few clusters have that size,
-  /// which the weight makes up for.
+  /// The scenario in which a single node crashes during its first start. No peer can repair that
+  /// node, and its runs are cheap. The high weight makes up for how few clusters have that size.
   static final Scenario SOLE_FIRST_START =
       new Scenario(
           "sole-first-start",

@@ -20,8 +20,9 @@ import dev.labrys.nemesis.Target;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A node with a damaged file may refuse to start, but must not harm the others. All damage is to
-/// one minority, and there is no permanent fault, because together they could affect a majority.
+/// The scenario that damages the logs or snapshots of a minority. A node with a damaged file may
+/// refuse to start, but must not harm the others. All damage is to one minority, and there is no
+/// permanent fault, because together they could affect a majority.
 final class DamagedFile {
   /// About the number of election timeouts that the checkpoints take.
   private static final double CHECKPOINT_TIME = 4;

@@ -124,7 +124,8 @@ record DrawnCluster(
         .findFirst();
   }
 
-  /// A server that is removed for good may need an operator to shut it down.
+  /// Returns whether the system tolerates a membership change. A server that is removed for good
+  /// may need an operator to shut it down.
   private boolean toleratesChange(Fault change) {
     boolean readmits = tolerances.contains(Tolerance.MEMBERSHIP_CHANGES);
     return change.has(FaultEffect.RETIRES_NODE)

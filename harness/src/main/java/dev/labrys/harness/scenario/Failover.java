@@ -4,7 +4,8 @@ import dev.labrys.nemesis.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/// As many elections as possible, which is the best use of the scarce time of a real cluster.
+/// The scenario that causes as many elections as possible, which is the best use of the scarce time
+/// of a real cluster.
 final class Failover {
   static final Scenario SCENARIO =
       new Scenario(

@@ -84,7 +84,7 @@ import java.util.stream.Stream;
 record FaultMix(Draw draw, DrawnCluster cluster) {
   private static final int MAX_ATTEMPTS = 1_000;
 
-  /// The cluster allows at least one of these faults.
+  /// The need for at least one of the faults that this class draws.
   static final Need ANY_FAULT =
       Need.that(
           cluster ->

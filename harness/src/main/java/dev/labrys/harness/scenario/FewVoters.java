@@ -23,8 +23,8 @@ import dev.labrys.nemesis.Target;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Some nodes have no vote for most of the run. Implementations must not count those, and take
-/// shortcuts for a sole voter.
+/// The scenario in which some nodes have no vote for most of the run. Implementations must not
+/// count those nodes, and often take shortcuts for a sole voter.
 final class FewVoters {
   static final Scenario SCENARIO =
       new Scenario(
@@ -61,8 +61,8 @@ final class FewVoters {
         List.of(shrink, run.steps().after(1, batch(faults))), run.cluster().profile().warmUp, end);
   }
 
-  /// Two voters become one and two again. Each of these changes needs both, but leaves one to
-  /// decide alone.
+  /// Draws a run that goes from two voters to one and back. Each of these changes needs both nodes,
+  /// but leaves one to decide alone.
   private static Experiment drawPair(RunBuilder run, FaultKind kind) {
     Draw draw = run.draw();
     double end = 12;

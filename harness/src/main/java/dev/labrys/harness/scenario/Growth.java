@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Nodes join with no log and no configuration: one that is removed at time 0 is not an initial
-/// voter.
+/// The scenario in which nodes join with no log and no configuration. A node that the plan removes
+/// at time 0 is not an initial voter.
 final class Growth {
   static final Scenario SCENARIO =
       new Scenario(

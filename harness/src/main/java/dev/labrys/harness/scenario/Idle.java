@@ -27,7 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The cluster must recover without new requests, which can mask a failure to make progress.
+/// The scenario that disconnects the clients during a fault and the recovery from it. The cluster
+/// must recover without new requests, which can mask a failure to make progress.
 final class Idle {
   private static final Fault DISCONNECT = CUT_CLIENTS.on(ALL);
 

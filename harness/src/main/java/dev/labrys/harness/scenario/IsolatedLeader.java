@@ -7,7 +7,8 @@ import static dev.labrys.nemesis.Target.Role.LEADER;
 import dev.labrys.nemesis.Fault;
 import java.util.List;
 
-/// An isolated leader must not serve its clients once it has a successor.
+/// The scenario that cuts the leader off from the other nodes. An isolated leader must not serve
+/// its clients once it has a successor.
 final class IsolatedLeader {
   private static final Fault ISOLATE_LEADER = ISOLATE.on(LEADER);
 

@@ -7,7 +7,8 @@ import static dev.labrys.nemesis.Target.Role.LEADER;
 import dev.labrys.nemesis.Fault;
 import java.util.List;
 
-/// A leader that dies early in its term leaves entries of several terms uncommitted.
+/// The scenario that kills the leader, and then its successor as soon as that is elected. A leader
+/// that dies early in its term leaves entries of several terms uncommitted.
 final class KilledSuccessor {
   private static final Fault KILL_LEADER = KILL.on(LEADER);
 

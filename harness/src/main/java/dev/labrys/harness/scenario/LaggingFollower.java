@@ -15,7 +15,8 @@ import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.nemesis.Fault;
 import java.util.List;
 
-/// A node that has missed compacted entries must catch up from a snapshot.
+/// The scenario in which a minority is down while the others compact their logs. A node that has
+/// missed compacted entries must catch up from a snapshot.
 final class LaggingFollower {
   private static final Fault KILL_MINORITY = KILL.on(MINORITY);
   private static final Fault SNAPSHOT_ALL = SNAPSHOT.on(ALL);

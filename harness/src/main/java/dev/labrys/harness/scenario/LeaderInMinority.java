@@ -7,7 +7,8 @@ import static dev.labrys.nemesis.Target.Role.MINORITY_WITH_LEADER;
 import dev.labrys.nemesis.Fault;
 import java.util.List;
 
-/// A deposed leader still has followers, but must not commit or serve reads with them.
+/// The scenario that cuts off the leader together with a minority. A deposed leader still has
+/// followers, but must not commit or serve reads with them.
 final class LeaderInMinority {
   private static final Fault PARTITION = ISOLATE.on(MINORITY_WITH_LEADER);
 

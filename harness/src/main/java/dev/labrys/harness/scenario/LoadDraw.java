@@ -24,7 +24,8 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
   /// The limit on the planned operations of a simulated run, multiplied by its nodes.
   private static final int MAX_WORK = 2_500;
 
-  /// The same limit for a child process, where each step costs a round trip.
+  /// The equivalent of [#MAX_WORK] for nodes in a child process, where each step costs a round
+  /// trip.
   private static final int MAX_CHILD_WORK = 1_000;
 
   /// The limit on the planned operations of simulated binaries. Most runs end earlier.

@@ -15,7 +15,8 @@ import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Plan.Step;
 import java.util.List;
 
-/// A leader that outlives its quorum has the longest log, so it tends to be elected again.
+/// The scenario in which all followers fail, and other faults interrupt their recovery. A leader
+/// that outlives its quorum has the longest log, so it tends to be elected again.
 final class LostQuorum {
   static final Scenario SCENARIO =
       new Scenario(

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// The commands that a system file declares. Several repeat at once, because one may reach the code
-/// that another has set a failpoint in.
+/// The scenario that runs the commands that a system file declares. Several repeat at once, because
+/// one may reach the code that another has set a failpoint in.
 final class Maintenance {
   private static final int MAX_FAMILIES = 3;
 
@@ -62,7 +62,8 @@ final class Maintenance {
     return once.until(untilNanos, draw.range(0.5, 3));
   }
 
-  /// A real node may be unable to join during other faults.
+  /// Returns whether a command may run during other faults. A membership change may not, because a
+  /// real node may then be unable to join.
   static boolean mayOverlap(Runbook.Declaration family) {
     return !family.effects().contains(FaultEffect.CHANGES_MEMBERSHIP);
   }

@@ -14,7 +14,7 @@ import dev.labrys.nemesis.Target;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Constant membership changes, often of the leader.
+/// The scenario that keeps removing nodes, often the leader, and adding them again.
 final class Membership {
   private static final Fault REMOVAL =
       REMOVE.on(new Target.Drawn(List.of(new Target.Choice(1, LEADER), new Target.Choice(1, ONE))));

@@ -4,7 +4,8 @@ import dev.labrys.nemesis.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Arbitrary faults. One more deposes the leader, or many short runs would not test a failover.
+/// The scenario that combines arbitrary faults. An additional fault deposes the leader, because
+/// many short runs would otherwise not test a failover.
 final class Mixed {
   static final Scenario SCENARIO =
       new Scenario(

@@ -26,7 +26,8 @@ interface Need {
   /// The many runs of a simulated library reach the same states by chance.
   Need SERVERS = that(cluster -> !cluster.runsLibrary(), "it needs servers, real or simulated");
 
-  /// Libraries reach the same states sooner under the adversary.
+  /// The nodes are simulated servers. Libraries don't need such scenarios, because they reach the
+  /// same states sooner under the adversary.
   Need SIMULATED_SERVERS =
       that(cluster -> cluster.profile().simulatesServers(), "it needs simulated servers");
 

@@ -4,7 +4,8 @@ import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.Plan.Step;
 import java.util.List;
 
-/// The majority must recover although a fault is never healed.
+/// The scenario in which a minority stays down, or connected in only one direction. The majority
+/// must recover although a fault is never healed.
 final class PartialPartition {
   static final Scenario SCENARIO =
       new Scenario(

@@ -7,7 +7,8 @@ import static dev.labrys.nemesis.Target.Role.LEADER;
 import dev.labrys.nemesis.Fault;
 import java.util.List;
 
-/// A leader that resumes does not know that it has been deposed, and has requests waiting.
+/// The scenario that pauses the leader until it has a successor. A leader that resumes does not
+/// know that it has been deposed, and has requests waiting.
 final class PausedLeader {
   private static final Fault PAUSE_LEADER = PAUSE.on(LEADER);
 

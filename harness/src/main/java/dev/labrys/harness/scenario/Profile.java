@@ -32,8 +32,8 @@ enum Profile {
   private static final long MAX_FAULT_TIME = 40 * SECOND;
   private static final long MAX_TIMEOUT = 10 * SECOND;
 
-  /// Clients that give up sooner can queue more requests than a slow system serves, which would
-  /// look like an outage.
+  /// The minimum client timeout. Clients that give up sooner can queue more requests than a slow
+  /// system serves, which would look like an outage.
   private static final long MIN_TIMEOUT = SECOND / 2;
 
   /// The election timeouts until there is a first leader. A real run begins with one.

@@ -11,8 +11,8 @@ import dev.labrys.nemesis.Target;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Membership changes for systems that never readmit an ID. The last nodes are spares, which are
-/// removed from time 0 until they join.
+/// The scenario that replaces nodes, for systems that never readmit an ID. The last nodes are
+/// spares, which are removed from time 0 until they join.
 final class Replacement {
   static final Scenario SCENARIO =
       new Scenario(

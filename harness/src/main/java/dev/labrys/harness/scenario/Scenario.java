@@ -11,7 +11,7 @@ import java.util.function.Function;
 /// @param name the name for `labrys hunt --scenario`, from which the seeds of its runs are derived
 /// @param description one line, without a final period
 /// @param needs what a cluster must provide
-/// @param draw draws a run on a cluster that does
+/// @param draw draws a run on a cluster that meets the needs
 public record Scenario(
     String name,
     String description,

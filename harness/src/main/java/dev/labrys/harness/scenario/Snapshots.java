@@ -28,8 +28,8 @@ import dev.labrys.nemesis.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Many snapshot transfers in one run. They need a stable leader and a steady load, which most
-/// other scenarios disturb.
+/// The scenario that causes many snapshot transfers in one run. They need a stable leader and a
+/// steady load, which most other scenarios disturb.
 final class Snapshots {
   static final Scenario SCENARIO =
       new Scenario(

@@ -22,8 +22,8 @@ import dev.labrys.nemesis.Target;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Consecutive majorities may have just one node in common, which must remember all that it has
-/// acknowledged (Raft paper, §5.4.3).
+/// The scenario that cuts the power of the only node that two consecutive majorities share. That
+/// node must remember all that it has acknowledged (Raft paper, §5.4.3).
 final class SoleWitness {
   static final Scenario SCENARIO =
       new Scenario(
@@ -61,7 +61,7 @@ final class SoleWitness {
         start + 2 * length);
   }
 
-  /// The witness has only just caught up, from a new leader that then fails.
+  /// Draws steps in which the witness has only just caught up, from a new leader that then fails.
   private static List<Step> rotation(RunBuilder run) {
     Draw draw = run.draw();
     Step failure =

@@ -11,7 +11,8 @@ import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan.Step;
 import java.util.List;
 
-/// A node that has just caught up must be able to bring others up to date.
+/// The scenario in which nodes that have missed writes return before and after a failover. A node
+/// that has just caught up must be able to bring others up to date.
 final class StaggeredReturn {
   static final Scenario SCENARIO =
       new Scenario(

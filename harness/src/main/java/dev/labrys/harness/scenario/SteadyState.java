@@ -7,8 +7,8 @@ import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.nemesis.Plan;
 import java.util.List;
 
-/// A healthy cluster is observed for longer than the recovery bound. Most other simulated runs end
-/// as soon as the cluster has recovered.
+/// The scenario that observes a healthy cluster for longer than the recovery bound. Most other
+/// simulated runs end as soon as the cluster has recovered.
 final class SteadyState {
   static final Scenario SCENARIO =
       new Scenario(

@@ -234,8 +234,8 @@ public final class Swarm {
     });
   }
 
-  /// A weight that makes up for a rare kind of cluster would crowd out all other scenarios in a
-  /// system that has only that kind.
+  /// Caps the largest weight at a multiple of the second largest. A weight that makes up for a rare
+  /// kind of cluster would crowd out all other scenarios in a system that has only that kind.
   private static void limitHeaviest(double[] weights) {
     double[] sorted = DoubleStream.of(weights).sorted().toArray();
     double limit = MAX_WEIGHT_RATIO * sorted[Math.max(0, sorted.length - 2)];

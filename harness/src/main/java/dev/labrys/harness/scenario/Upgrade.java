@@ -69,8 +69,9 @@ final class Upgrade {
         .at(run.draw().nanos(run.end() * run.draw().between(fraction, fraction + 0.1)));
   }
 
-  /// The changes do not wait for each other, so that slow restarts cannot push one past the end of
-  /// the plan. The nemesis queues them.
+  /// Returns a run that performs the version changes during mixed faults. The changes do not wait
+  /// for each other, so that slow restarts cannot push one past the end of the plan. The nemesis
+  /// queues them.
   private static Experiment duringFaults(RunBuilder run, List<Step> changes) {
     List<Step> steps = new ArrayList<>(changes);
     steps.add(Step.of(new Plan.Task.Sequence(run.phases(phase -> Mixed.steps(run, phase)))));

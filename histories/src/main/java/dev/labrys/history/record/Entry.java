@@ -20,7 +20,7 @@ public sealed interface Entry {
 
   /// What the run tests. Paths are left out, so that the record is the same in every checkout.
   ///
-  /// @param version empty if it is unknown
+  /// @param version the version of the system; empty if it is unknown
   /// @param settings the values of all settings
   /// @param changed the settings that differ from their defaults, as `KEY=VALUE`
   record Configured(String version, SortedMap<String, String> settings, List<String> changed)
@@ -31,7 +31,7 @@ public sealed interface Entry {
 
   /// The start of the run on other clocks. A later origin replaces an earlier one.
   ///
-  /// @param monotonicNanos on the clock of the nodes' events and logs
+  /// @param monotonicNanos the start time on the clock of the nodes' events and logs
   record Origin(long monotonicNanos, long wallMillis) implements Entry {}
 
   /// The run has entered a phase.
@@ -45,7 +45,7 @@ public sealed interface Entry {
   /// A fault has reached a phase.
   ///
   /// @param id the number of the fault in the run
-  /// @param fault present for the first phase of each fault
+  /// @param fault the description of the fault, which is present only for its first phase
   /// @param detail why it failed or was missed, or a remark on its healing; otherwise empty
   record FaultChanged(long id, FaultPhase phase, Optional<FaultDescription> fault, String detail)
       implements Entry {}
@@ -85,7 +85,7 @@ public sealed interface Entry {
 
   /// A command of the system file has returned.
   ///
-  /// @param family its name, without the value of `each`
+  /// @param family the name of the command, without the value of `each`
   record CommandEnded(String family, boolean hasSucceeded) implements Entry {}
 
   /// An upgrade or a downgrade has failed, or has moved the whole cluster.
@@ -114,7 +114,7 @@ public sealed interface Entry {
   ///
   /// @param nodes the requested members, or the requested leader
   /// @param fromNanos the time of the request
-  /// @param error empty if it succeeded
+  /// @param error the reason for the failure; empty if the request succeeded
   record AdminRequest(
       AdminOperation operation, List<String> nodes, long fromNanos, Optional<String> error)
       implements Entry {}
@@ -124,7 +124,7 @@ public sealed interface Entry {
 
   /// A node was asked for its status.
   ///
-  /// @param status empty if it did not answer
+  /// @param status the reported status; empty if the node did not answer
   record Polled(String node, NodeState state, Optional<NodeStatus> status) implements Entry {}
 
   /// A simulated node has gained or lost the leadership. Polling would miss short terms.
@@ -208,11 +208,11 @@ public sealed interface Entry {
 
   /// A step of the audit has ended. The operations since `fromNanos` belong to it.
   ///
-  /// @param node empty for [AuditStep#CLUSTER]
+  /// @param node the audited node; empty for [AuditStep#CLUSTER]
   /// @param progressNanos the last time at which it made progress
   /// @param succeeded the number of distinct requests that succeeded
-  /// @param failed the number of those that never did
-  /// @param error the last failure; empty if none has `failed`
+  /// @param failed the number of requests that never succeeded
+  /// @param error the last failure; empty if `failed` is 0
   record Audited(
       AuditStep step,
       String node,

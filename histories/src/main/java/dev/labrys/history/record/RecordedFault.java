@@ -23,9 +23,9 @@ public record RecordedFault(
   public enum Outcome {
     ACTIVE,
     HEALED,
-    /// It had no target, was refused, or was healed before it was fully active.
+    /// The fault had no target, was refused, or was healed before it was fully active.
     MISSED,
-    /// Injecting or healing it failed, at least in part.
+    /// Injecting or healing the fault failed, at least in part.
     FAILED
   }
 
@@ -70,7 +70,7 @@ public record RecordedFault(
     return !isMissed() || healedNanos != NEVER;
   }
 
-  /// Returns whether it was started, and is not a request or a command that has failed.
+  /// Returns whether this fault was started, and is not a request or a command that has failed.
   public boolean wasInjected() {
     return wasStarted()
         && !(isMissed() && has(FaultEffect.INSTANTANEOUS, FaultEffect.RUNS_COMMAND));

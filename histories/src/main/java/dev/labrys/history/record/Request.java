@@ -4,7 +4,7 @@ import dev.labrys.history.Interval;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 
-/// An operation that has ended, with the way that it took.
+/// An operation that has ended, with the nodes that it was sent to.
 ///
 /// @param assignedNode the node to which its client is tied; empty if the client seeks the leader
 /// @param lastNode the node that served it, or at which it last failed; empty if that is unknown
@@ -28,7 +28,7 @@ public record Request(
     return OperationEffects.isWrite(function, input);
   }
 
-  /// Returns whether it certainly changed the state.
+  /// Returns whether this request certainly changed the state.
   public boolean hasChangedState() {
     return isWrite()
         && outcome instanceof Outcome.Ok(Value output)

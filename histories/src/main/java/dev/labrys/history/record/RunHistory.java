@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /// The operations of a run, both complete and partitioned by model.
 ///
 /// @param parts the history of each model, by model name; operations keep their indices
-/// @param routes the way that each operation took, by operation index
+/// @param routes the nodes that each operation was sent to, by operation index
 /// @param errors the error messages of unsuccessful operations, by operation index
 /// @param malformed the replies that violated the client protocol, in order
 public record RunHistory(

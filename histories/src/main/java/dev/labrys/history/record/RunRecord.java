@@ -24,9 +24,10 @@ import java.util.function.Function;
 /// @param events faults, statuses, exits, host stalls and the other entries
 /// @param nodeEvents the file with the events of nodes, which are too many to keep in memory
 public record RunRecord(RunHistory history, RunEvents events, Optional<Path> nodeEvents) {
-  /// Reads a record. That of a runner that was killed may end anywhere, but is otherwise intact.
+  /// Reads a record. If the runner was killed, the record may end anywhere, but must otherwise be
+  /// intact.
   ///
-  /// @throws DamagedRecordException if it is not
+  /// @throws DamagedRecordException if the record is damaged
   public static RunRecord read(RunFiles files) throws IOException {
     if (!Files.isRegularFile(files.history())) {
       throw new NoSuchFileException(files.history().toString());

@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 
 /// A lack of memory, file descriptors or threads, as common runtimes report it.
 public enum Shortage {
-  /// Of the process or of its host.
+  /// A shortage in the process or on its host.
   ANY(
       "MemoryError|out of memory|cannot allocate memory|memory allocation of|bad_alloc"
           + "|too many open files|unable to create (native )?thread|create new OS thread"),

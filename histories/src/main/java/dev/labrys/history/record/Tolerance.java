@@ -38,7 +38,7 @@ public enum Tolerance {
     this.description = description;
   }
 
-  /// Returns what a system promises by declaring this.
+  /// Returns what a system promises by declaring this tolerance.
   public String description() {
     return description;
   }

@@ -269,8 +269,8 @@ public final class LinkProxies implements Links {
     return Optional.of(used);
   }
 
-  /// An external server does not report its traffic, but it runs on this machine, whose kernel
-  /// lists its connections.
+  /// Records the ports that have connections. An external server does not report its traffic, but
+  /// it runs on this machine, whose kernel lists its connections.
   ///
   /// @return whether that list is available
   private boolean findConnections() throws IOException {

@@ -28,7 +28,8 @@ import java.util.Optional;
 /// receiver is not reading, the proxy is recreated, which closes its connections. A real network
 /// can break a connection, but never drops bytes from the middle of one.
 final class PermanentToxics implements Toxics {
-  /// Shorter than the five seconds after which the server drops data.
+  /// The timeout of an update, which is shorter than the five seconds after which the server drops
+  /// data.
   private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(3);
 
   private final ExternalServer server;

@@ -38,7 +38,8 @@ public final class ProxyLeftovers implements Leftovers {
         .toList();
   }
 
-  /// Anyone can create a proxy with a forged tag, so its name must not get a process stopped.
+  /// Returns no processes. Anyone can create a proxy with a forged tag, so its name must not get a
+  /// process stopped.
   @Override
   public Set<ProcessHandle> runners() {
     return Set.of();

@@ -144,7 +144,8 @@ public final class BinaryCluster
     setUpInBackground();
   }
 
-  /// If this never succeeds, clients see an outage.
+  /// Retries the setup of the cluster in the background. If it never succeeds, clients see an
+  /// outage.
   private void setUpInBackground() {
     fibers.perform("setup", 0, this::setUp, failure -> failure.ifPresent(_ -> setUpInBackground()));
   }
@@ -214,7 +215,7 @@ public final class BinaryCluster
     return Constraints.polledEvery(pollInterval());
   }
 
-  /// A status costs a server as much as several requests.
+  /// Returns how often to poll the nodes. A status costs a server as much as several requests.
   private Duration pollInterval() {
     return Duration.ofNanos(
         Math.clamp(
@@ -357,7 +358,7 @@ public final class BinaryCluster
     private NodeConditions.Stall stall = NodeConditions.Stall.NONE;
     private NodeConditions conditions = NodeConditions.DEFAULT;
 
-    /// Done from the announcement of a halt until the node is down.
+    /// A future that is complete from the announcement of a halt until the node is down.
     private CompletableFuture<Boolean> halting = new CompletableFuture<>();
 
     private boolean expectsExit;
@@ -427,7 +428,8 @@ public final class BinaryCluster
       }
     }
 
-    /// A server may exit after a failed sync.
+    /// Handles an exit of the server. It is not recorded as unexpected after a disk error, because
+    /// a server may exit after a failed sync.
     private void exit(int code) {
       if (!expectsExit && !node.hasDiskError()) {
         exits.add(
@@ -440,7 +442,8 @@ public final class BinaryCluster
       node.kill();
     }
 
-    /// A trigger may restart the node meanwhile.
+    /// Waits until the server is ready, or is about to be halted. A trigger may restart the node
+    /// meanwhile.
     void awaitReady() throws IOException {
       long deadline = fibers.nanos() + runbook().timeout().toNanos();
       while (!server().ready.getNow(false) && !(halting.isDone() && node.isUp())) {

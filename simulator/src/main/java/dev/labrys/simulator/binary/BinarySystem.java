@@ -19,6 +19,6 @@ public interface BinarySystem extends SimulatedSystem {
 
   boolean reportsStatus();
 
-  /// Returns its release, and the hashes of its binaries.
+  /// Returns the release of the system, and the hashes of its binaries.
   String version() throws IOException;
 }

@@ -120,7 +120,8 @@ public final class Fibers implements Timeline, Ticker, AutoCloseable {
     simulation.at(timeNanos, task);
   }
 
-  /// The timeout is not needed, because each wait of a fiber has its own.
+  /// Performs `work` on a fiber, after the earlier work of its lane. The timeout is ignored,
+  /// because each wait of a fiber has its own.
   @Override
   public void perform(
       String lane, long timeoutNanos, Work work, Consumer<Optional<Exception>> callback) {

@@ -38,7 +38,7 @@ final class Server implements Node {
 
   private static final int TIMER = 0;
 
-  /// Stands for the next of the [#tasks].
+  /// The ID of the timer for the next of the [#tasks].
   private static final int TASK_TIMER = 1;
 
   private static final int TAIL_LINES = 400;

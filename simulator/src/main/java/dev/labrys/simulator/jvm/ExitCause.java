@@ -9,7 +9,8 @@ final class ExitCause {
   private static final Pattern WITHIN_TRACE = Pattern.compile("(\\s|Caused by: ).*");
   private static final int MAX_FRAMES = 6;
 
-  /// An earlier stack trace is probably unrelated.
+  /// The maximum number of lines between a stack trace and the exit. An earlier stack trace is
+  /// probably unrelated.
   private static final int MAX_LINES_AFTER_TRACE = 3;
 
   /// Failures that the JDK raises without the runtime, so that only the log shows them.

@@ -302,7 +302,7 @@ public final class ServerNodes implements Nodes {
       }
     }
 
-    /// As on real processes, a clean exit is not a finding.
+    /// Reports an exit of the process. As on real processes, a clean exit is not a finding.
     private void exited(int code) {
       String cause = ExitCause.of(List.copyOf(tail));
       outputs.accept(

@@ -20,7 +20,7 @@ final class Call {
   /// The result of an attempt that must be repeated later.
   static final long BLOCKED = Long.MIN_VALUE;
 
-  /// A longer transfer is cut short.
+  /// The maximum size of a transfer. A longer one is cut short.
   static final int MAX_BYTES = 256 << 20;
 
   private static final int MAX_STRING_BYTES = 128 << 10;
@@ -77,7 +77,8 @@ final class Call {
     return result != BLOCKED;
   }
 
-  /// Returns false once a timeout or a signal has ended the call in the stub.
+  /// Returns whether the thread still waits for this call. A timeout or a signal may have ended it
+  /// in the stub.
   boolean isAwaited() {
     return guest.waits(thread, wait);
   }

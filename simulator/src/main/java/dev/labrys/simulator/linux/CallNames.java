@@ -48,7 +48,7 @@ final class CallNames {
           pkey_free statx io_pgetevents rseq\
           """);
 
-  /// Later calls have the same numbers on all architectures.
+  /// The number from which system calls are numbered alike on all architectures.
   private static final int FIRST_COMMON = 424;
 
   private static final List<String> COMMON =

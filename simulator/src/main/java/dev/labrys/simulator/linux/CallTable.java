@@ -45,7 +45,7 @@ final class CallTable {
         : call.unsupported();
   }
 
-  /// @param names those of calls, separated by spaces
+  /// @param names the names of system calls, separated by spaces
   void on(String names, Call.Handler handler) {
     CallNames.split(names).forEach(name -> handlers[CallNames.number(name)] = handler);
   }

@@ -118,10 +118,10 @@ public final class Machine implements Kernel, AutoCloseable {
     return ++startedProcesses * Guest.MAX_THREADS;
   }
 
-  /// Does everything that is due by a time, and returns when there is more to do.
-  ///
-  /// The latest process runs first. A gateway therefore passes a reply on before its server can
-  /// make it true.
+  /// Runs all alarms and processes that are due by `limitNanos`, and returns the time at which the
+  /// next one is due. Among processes that are due together, the one that started last runs first.
+  /// A gateway therefore passes a premature reply on before its server can finish the work that the
+  /// reply claims.
   public long runUntil(long limitNanos) {
     while (true) {
       completeCalls();

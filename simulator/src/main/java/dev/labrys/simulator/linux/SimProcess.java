@@ -37,13 +37,13 @@ public final class SimProcess {
   final int pid;
   final DescriptorTable descriptors;
 
-  /// Those that have not been waited for.
+  /// The child processes that have not been waited for.
   final List<SimProcess> children = new ArrayList<>();
 
   /// The completed requests of each context of asynchronous I/O.
   final List<Deque<long[]>> aioEvents = new ArrayList<>();
 
-  /// The files on which it has taken a record lock.
+  /// The files on which this process has taken a record lock.
   final Set<Inode> lockedFiles = new HashSet<>();
 
   Path directory = Volume.DATA_FOLDER;
@@ -92,8 +92,8 @@ public final class SimProcess {
     }
   }
 
-  /// Keeps the timeouts of some threads of this process and its children from expiring. A single
-  /// thread is one that now has a timeout.
+  /// Keeps the timeouts of some threads of this process and its children from expiring. If only one
+  /// thread is to stall, it is drawn from those that are waiting with a timeout.
   public void stall(NodeConditions.Stall stall) {
     children.forEach(child -> child.stall(stall));
     if (guest != null) {
@@ -193,8 +193,8 @@ public final class SimProcess {
     return machine.processes.stream().filter(each -> each.children.contains(this)).findAny();
   }
 
-  /// Returns whether it is probably in a crash handler, whose failures are not the cause of its
-  /// exit.
+  /// Returns whether this process is probably in a crash handler, whose failures are not the cause
+  /// of its exit.
   boolean isCrashing() {
     long nanos = guest().get(Guest.Field.FAULTED_AT);
     return nanos > 0 && machine.clock().nowNanos() - nanos < CRASH_HANDLER_NANOS;

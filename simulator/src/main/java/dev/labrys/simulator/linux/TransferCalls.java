@@ -46,7 +46,7 @@ final class TransferCalls {
     table.command("ioctl", TransferCalls::ioctl);
   }
 
-  /// @param flags those of `recv`
+  /// @param flags the flags of `recv`
   static long read(Call call, Buffers buffers, int flags) throws IOException {
     Description source = call.description(0);
     boolean waits = source.isBlocking() && (flags & MSG_DONTWAIT) == 0;
@@ -76,7 +76,7 @@ final class TransferCalls {
     return data == null ? 0 : buffers.scatter(data);
   }
 
-  /// @param flags those of `send`
+  /// @param flags the flags of `send`
   static long write(Call call, Buffers buffers, int flags) throws IOException {
     Description description = call.description(0);
     Descriptor target = description.target;

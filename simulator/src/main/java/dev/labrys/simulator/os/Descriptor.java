@@ -19,6 +19,6 @@ public interface Descriptor {
     throw new SystemError(Errno.EINVAL);
   }
 
-  /// May be called more than once.
+  /// Closes this descriptor. It may be called more than once.
   default void close() {}
 }

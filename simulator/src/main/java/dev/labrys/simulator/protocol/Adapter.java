@@ -7,7 +7,7 @@ import java.util.Set;
 
 /// A built adapter, which hosts the nodes of one run after another.
 public interface Adapter extends AutoCloseable {
-  /// Returns the features that it declares.
+  /// Returns the features that the adapter declares.
   Set<Feature> features() throws IOException;
 
   /// Returns the nodes for one run.

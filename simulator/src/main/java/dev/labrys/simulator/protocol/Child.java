@@ -147,7 +147,7 @@ final class Child {
     process.clearOutput();
   }
 
-  /// Returns what it has written to standard output and standard error since the last call.
+  /// Returns what the child has written to standard output and standard error since the last call.
   List<Output.Print> takePrinted() {
     List<String> lines = process.takeLines();
     return lines.isEmpty() ? List.of() : lines.stream().map(Output.Print::new).toList();

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/// The nodes of one run in a child process, which they survive.
+/// The nodes of one run, hosted in a child process that is replaced if it exits or hangs.
 ///
 /// Nodes are deterministic, so repeating their inputs restores them in a new child. The exit of one
 /// node therefore leaves the others running. A step that runs out of time or memory is repeated in
@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 final class ChildNodes implements Nodes {
   static final int MAX_OUTPUTS_PER_STEP = 100_000;
 
-  /// What each earlier step adds to that limit, because a node reports its whole log when it
-  /// starts.
+  /// The amount by which each earlier step raises [#MAX_OUTPUTS_PER_STEP], because a node reports
+  /// its whole log when it starts.
   private static final int MAX_OUTPUTS_PER_EARLIER_STEP = 10;
 
   /// A run whose inputs take more memory than this can't be restored.
@@ -154,7 +154,9 @@ final class ChildNodes implements Nodes {
     return MAX_OUTPUTS_PER_STEP + MAX_OUTPUTS_PER_EARLIER_STEP * steps;
   }
 
-  /// A leak need not fill the heap in the same step twice, but nothing else can fill a new one.
+  /// Throws a [LimitException] if a child that has hosted only this run has exhausted a resource of
+  /// its own. A leak need not fill the heap in the same step twice, but no other run can have
+  /// filled it.
   private void blameIfOwn(Child.Ending ending, int node) {
     if (isChildNew && ending instanceof Child.Exhausted own && !own.dependsOnHost()) {
       throw new LimitException(own.limit(), node, own.evidence());

@@ -63,7 +63,7 @@ public final class ChildPool implements Adapter {
     this.afterIdleTimeout = afterIdleTimeout;
   }
 
-  /// The first call starts a child.
+  /// Returns the features that the adapter declares. The first call starts a child.
   @Override
   public synchronized Set<Feature> features() throws IOException {
     if (features == null) {
@@ -114,7 +114,8 @@ public final class ChildPool implements Adapter {
     return Child.start(command, environment, stepTimeout);
   }
 
-  /// Also waits for children that are exiting because they were idle.
+  /// Lets the idle children exit. It also waits for those that are already exiting because they
+  /// were idle.
   @Override
   public synchronized void disconnect() {
     for (Child child = idle.poll(); child != null; child = idle.poll()) {

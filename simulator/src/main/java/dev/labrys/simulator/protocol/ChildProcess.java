@@ -29,7 +29,8 @@ final class ChildProcess {
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
   private static final List<String> SETSID = List.of("/usr/bin/setsid", "/bin/setsid");
 
-  /// Go follows its message with the stacks of all goroutines, which would fill the tail.
+  /// Matches the start of a fatal error of Go. Go follows its message with the stacks of all
+  /// goroutines, which would fill the tail.
   private static final Pattern FATAL_ERROR =
       Pattern.compile("(?m)^(?:fatal error|panic): (?:.{0,300}\n){1,24}");
 
@@ -104,7 +105,7 @@ final class ChildProcess {
     System.arraycopy(bytes, bytes.length - added, tail, kept, added);
   }
 
-  /// Returns the lines that it has printed since the last call, up to a limit.
+  /// Returns the lines that the process has printed since the last call, up to a limit.
   synchronized List<String> takeLines() {
     if (!drain() && unread.size() == 0) {
       return List.of();
@@ -158,7 +159,8 @@ final class ChildProcess {
     return "";
   }
 
-  /// Returns whether its last output reports a lack of resources, which may precede a fatal error.
+  /// Returns whether the last output of the process reports a lack of resources, which may precede
+  /// a fatal error.
   synchronized boolean reportsShortage() {
     return Shortage.ANY.isReportedIn(
         unread.toString(StandardCharsets.UTF_8) + new String(tail, StandardCharsets.UTF_8));

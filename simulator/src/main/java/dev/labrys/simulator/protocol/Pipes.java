@@ -24,8 +24,8 @@ final class Pipes implements Closeable {
   private final Map<String, String> environment;
   private final List<FileChannel> opened = new ArrayList<>();
 
-  /// Stand in for the child's ends until it has opened them. Without these, opening our ends would
-  /// block uninterruptibly.
+  /// Channels that stand in for the child's ends until it has opened them. Without these, opening
+  /// our ends would block uninterruptibly.
   private final List<FileChannel> placeholders;
 
   /// Creates the pipes in `folder`, which may be deleted once the child has opened them.
@@ -65,7 +65,8 @@ final class Pipes implements Closeable {
     }
   }
 
-  /// Must be called when the child has opened its ends, so that we notice if it closes them.
+  /// Closes the placeholders. This must be called when the child has opened its ends, so that we
+  /// notice if it closes them.
   void releaseChildEnds() {
     closeAll(placeholders);
   }

@@ -81,7 +81,8 @@ public final class SharedLibrary implements Adapter {
     }
   }
 
-  /// Each write is one call, whose result can then be read.
+  /// A channel to the library. Each write calls its step function once, and the result can then be
+  /// read.
   private static final class Calls implements ByteChannel {
     private final MemorySegment function;
     private final MemorySegment memory = Arena.global().allocate(CAPACITY);

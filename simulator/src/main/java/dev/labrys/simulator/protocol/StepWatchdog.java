@@ -53,7 +53,8 @@ final class StepWatchdog implements AutoCloseable {
     return hasTimedOut;
   }
 
-  /// Returns whether the peer was given up although it was neither idle nor out of processor time.
+  /// Returns whether the peer timed out because it got too little processor time: it was not idle,
+  /// and had not used up its allowance.
   boolean isStarved() {
     return isStarved;
   }

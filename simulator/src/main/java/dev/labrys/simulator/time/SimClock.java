@@ -59,7 +59,8 @@ public final class SimClock {
     return gainPpm == 0 ? baseLocal + elapsed : baseLocal + elapsed + gained(elapsed);
   }
 
-  /// Computed in two parts to avoid an overflow within a simulated century.
+  /// Returns the time that the clock gains by its drift. It is computed in two parts to avoid an
+  /// overflow within a simulated century.
   private long gained(long elapsed) {
     return elapsed / MILLION * gainPpm + Math.floorDiv(elapsed % MILLION * gainPpm, MILLION);
   }

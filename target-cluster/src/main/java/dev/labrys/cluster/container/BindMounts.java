@@ -20,13 +20,14 @@ import java.util.stream.Stream;
 final class BindMounts {
   private static final Path ROOT = Path.of("/");
 
-  /// A read-only mount does not prevent connections to a socket, such as the engine's.
+  /// The directory of the host's sockets. A read-only mount does not prevent connections to a
+  /// socket, such as the engine's.
   private static final Path SOCKETS = Path.of("/run");
 
   private final List<Bind> binds = new ArrayList<>();
   private final Map<String, ComposeSpec.Content> contents;
 
-  /// @param source its host path, without symbolic links
+  /// @param source the host path of the mount, without symbolic links
   private record Bind(String service, ObjectNode json, Path source) {
     String target() {
       return json.path("target").asText();

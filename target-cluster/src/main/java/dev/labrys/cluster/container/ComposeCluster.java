@@ -249,8 +249,8 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
     return CLIENT_PORT;
   }
 
-  /// Accepts either sign: the port may stay closed until there is a quorum, and the user's log
-  /// level may hide the line.
+  /// Returns whether the node has logged its ready line or opened its port. Either is enough: the
+  /// port may stay closed until there is a quorum, and the user's log level may hide the line.
   @Override
   protected boolean isListening(NodeId node, String port) throws IOException {
     return node(node).log().hasReadyLine() || super.isListening(node, port);

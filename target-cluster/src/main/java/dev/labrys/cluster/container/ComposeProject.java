@@ -20,7 +20,7 @@ public final class ComposeProject {
     this.model = model;
   }
 
-  /// Has Compose read the files.
+  /// Loads a project by having Compose read its files.
   ///
   /// @throws InvalidInputException if they are invalid or not supported, or an image is missing
   public static ComposeProject load(Engine engine, ComposeSpec spec) throws IOException {

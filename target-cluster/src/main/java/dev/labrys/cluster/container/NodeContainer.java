@@ -46,7 +46,7 @@ final class NodeContainer implements MachineNode {
 
   private final NodeId node;
 
-  /// Null if the container was adopted.
+  /// The resources of the node that outlive its container; null if the container was adopted.
   private final @Nullable NodeSlot slot;
 
   private final NodeLog log;

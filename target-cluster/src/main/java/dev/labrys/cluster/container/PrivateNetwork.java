@@ -34,7 +34,7 @@ record PrivateNetwork(String name, Subnet subnet, Bridge bridge) {
 
   /// Creates a network without a route to the outside.
   ///
-  /// @param required its subnet, if not any free one
+  /// @param required the subnet that the network must have; empty for any free one
   static PrivateNetwork createInternal(Engine engine, RunLabels run, Optional<Subnet> required)
       throws IOException {
     if (required.isEmpty()) {

@@ -17,7 +17,7 @@ public record ProcessStat(String state, String group, String session, String sta
         .map(fields -> new ProcessStat(fields[0], fields[5 - 3], fields[6 - 3], fields[22 - 3]));
   }
 
-  /// Returns whether it is a zombie or dead.
+  /// Returns whether the process or thread is a zombie or dead.
   public boolean isDead() {
     return Set.of("Z", "X", "x").contains(state);
   }

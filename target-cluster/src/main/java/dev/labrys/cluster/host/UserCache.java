@@ -16,7 +16,8 @@ public final class UserCache {
         .toAbsolutePath();
   }
 
-  /// Relative paths are ignored, as the XDG specification requires.
+  /// Returns the path in an environment variable. Relative paths are ignored, as the XDG
+  /// specification requires.
   private static Optional<Path> absolute(String variable) {
     return Optional.ofNullable(System.getenv(variable)).map(Path::of).filter(Path::isAbsolute);
   }

@@ -16,7 +16,8 @@ import java.util.random.RandomGenerator;
 /// Delays packets on a bridge: it sends copies of them later, while a [PacketFilter] drops the
 /// originals. Unlike netem, which many kernels lack, this survives the restart of a container.
 final class DelayLine implements AutoCloseable {
-  /// Further packets are dropped, as by a router whose buffer is full.
+  /// The maximum total size of the delayed packets. Further packets are dropped, as by a router
+  /// whose buffer is full.
   private static final int MAX_HELD_BYTES = 64 << 20;
 
   private static final int MAX_WAIT_MILLIS = 50;

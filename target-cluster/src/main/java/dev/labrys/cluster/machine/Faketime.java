@@ -21,7 +21,8 @@ record Faketime(Path library) {
   /// The name of the file that a node reads, which is replaced atomically.
   static final String CLOCK = "clock";
 
-  /// Debian adds a subfolder per architecture; other distributions do not.
+  /// The folders in which to look for the library. Debian adds a subfolder per architecture; other
+  /// distributions do not.
   private static final List<String> FOLDERS =
       List.of("/usr/lib", "/usr/lib64", "/usr/local/lib", "/usr/local/lib64");
 

@@ -43,7 +43,7 @@ public final class KernelLinks implements Links {
   private Optional<PacketFilter> filter = Optional.empty();
   private Optional<Bridge> bridge = Optional.empty();
 
-  /// Started at the first delay, because it reads all traffic.
+  /// The delay line, which is not started until the first delay, because it reads all traffic.
   private Optional<DelayLine> delayLine = Optional.empty();
 
   private KernelLinks(Optional<String> unsupportedReason) {

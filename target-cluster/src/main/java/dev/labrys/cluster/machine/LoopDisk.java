@@ -22,7 +22,8 @@ final class LoopDisk {
   /// The image is sparse and only takes up the space that was written.
   private static final long IMAGE_BYTES = 512L << 20;
 
-  /// Journal commits also flush unsynced data, so the commit interval is set very high.
+  /// The mount options. Journal commits also flush unsynced data, so the commit interval is set
+  /// very high.
   private static final String MOUNT_OPTIONS = "loop,noatime,commit=300";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -117,7 +118,8 @@ final class LoopDisk {
     unmount();
   }
 
-  /// Retries, because a process that has just exited may still hold the file system.
+  /// Unmounts the disk. It retries, because a process that has just exited may still hold the file
+  /// system.
   private void unmount() throws IOException {
     Await.retry(
         TIMEOUT,

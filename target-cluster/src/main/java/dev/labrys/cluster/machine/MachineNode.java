@@ -37,7 +37,7 @@ public interface MachineNode {
   /// Returns how the node has exited, if it has, whether or not that was expected.
   Optional<UnexpectedExit> exit();
 
-  /// Returns its processes that are visible on this machine, the first one first.
+  /// Returns the node's processes that are visible on this machine, starting with its main process.
   Stream<ProcessHandle> visibleProcesses();
 
   /// Keeps the next exit from being reported as unexpected.

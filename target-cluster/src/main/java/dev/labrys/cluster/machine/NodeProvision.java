@@ -16,7 +16,7 @@ public enum NodeProvision {
   /// The files of each node are backed up before each start.
   BACKUPS;
 
-  /// Returns why this machine cannot provide it; empty if a probe succeeded.
+  /// Returns why this machine cannot perform this step; empty if a probe succeeded.
   Optional<String> unavailableReason() {
     return switch (this) {
       case ADJUSTABLE_CLOCKS -> Faketime.unavailableReason();
@@ -25,7 +25,7 @@ public enum NodeProvision {
     };
   }
 
-  /// Describes how nodes are started without it.
+  /// Describes how nodes are started without this step.
   String absence() {
     return switch (this) {
       case ADJUSTABLE_CLOCKS -> "with the machine's clock";

@@ -32,7 +32,8 @@ record ProcessGroup(ProcessHandle leader) {
   /// The states of stopped and dead threads.
   private static final Set<String> STOPPED_STATES = Set.of("T", "t", "Z", "X", "x");
 
-  /// Also includes threads in uninterruptible sleep, which stop before they return to user space.
+  /// The states that count as stopped. They include uninterruptible sleep, because such a thread
+  /// stops before it returns to user space.
   private static final Set<String> STOPPED_OR_BLOCKED_STATES = Set.of("T", "t", "Z", "X", "x", "D");
 
   /// Uses the shell builtin because not every machine has a `kill` executable.

@@ -40,7 +40,8 @@ public final class ProcessLeftovers implements Leftovers {
     return leftovers;
   }
 
-  /// Another user could forge a tag, to have `labrys clean --all` stop any process as its runner.
+  /// Returns whether a process belongs to this user. Another user could forge a tag, to have
+  /// `labrys clean --all` stop any process as its runner.
   private static boolean isOfThisUser(ProcessHandle process) {
     return process.info().user().equals(ProcessHandle.current().info().user());
   }

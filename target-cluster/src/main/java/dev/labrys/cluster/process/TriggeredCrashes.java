@@ -31,7 +31,8 @@ final class TriggeredCrashes {
 
   /// The trigger of one node. Its fields are guarded by the lock.
   private static final class Slot {
-    /// A semaphore, because one thread begins a crash and another finishes it.
+    /// The lock of the node. It is a semaphore, because one thread begins a crash and another
+    /// finishes it.
     private final Semaphore lock = new Semaphore(1);
 
     private Optional<CrashTrigger> trigger = Optional.empty();

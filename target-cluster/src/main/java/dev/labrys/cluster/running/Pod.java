@@ -24,7 +24,8 @@ final class Pod {
   private static final Set<String> STARTING = Set.of("", "ContainerCreating", "PodInitializing");
   private static final String AS_ROOT = "\"runAsUser\": 0, \"runAsNonRoot\": false";
 
-  /// Exits after an hour without commands, unless a timer exists.
+  /// The script of the helper container. It exits after an hour without commands, unless a timer
+  /// exists.
   private static final String HELPER_SCRIPT =
       """
       trap exit TERM; touch /tmp/labrys-used

@@ -214,8 +214,8 @@ public final class RunningCluster
     return capabilities;
   }
 
-  /// Signals to pods are verified. Kubernetes may restart them early, though, so it cannot be known
-  /// that all are down at once.
+  /// Returns the constraints of this cluster. Signals to pods are verified. Kubernetes may restart
+  /// them early, though, so it cannot be known that all are down at once.
   @Override
   public Constraints constraints() {
     return new Constraints(

@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 final class RunningNode {
   private static final String NETWORK = "network";
 
-  /// Shorter than the nemesis's timeout for an action.
+  /// The time that a node has to start, which is shorter than the nemesis's timeout for an action.
   private static final Duration START_TIMEOUT = Duration.ofSeconds(45);
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);

@@ -10,7 +10,8 @@ import java.util.function.Supplier;
 /// Distinguishes unexpected exits of a node from those caused by a [dev.labrys.cluster.NodeAction].
 /// Thread-safe.
 public final class ExitWatch {
-  /// Success, `SIGTERM`, and the `SIGKILL` that ends a slow shutdown.
+  /// The exit codes of a graceful stop: success, `SIGTERM`, and the `SIGKILL` that ends a slow
+  /// shutdown.
   private static final Set<Integer> SHUTDOWN_CODES = Set.of(0, 128 + 15, UnexpectedExit.KILLED);
 
   private final Supplier<Optional<UnexpectedExit>> exit;

@@ -10,7 +10,8 @@ public final class LogTail {
   private static final int BRIEF_BYTES = 2_000;
   private static final int MAX_LINE_LENGTH = 400;
 
-  /// Enough to include the cause of a crash even if it is followed by a thread dump.
+  /// The size of a tail that is long enough to include the cause of a crash even if it is followed
+  /// by a thread dump.
   private static final int STACK_TRACE_BYTES = 1 << 16;
 
   private LogTail() {}

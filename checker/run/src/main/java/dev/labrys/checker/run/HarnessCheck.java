@@ -96,7 +96,8 @@ record HarnessCheck(RunEvents events) {
         || (wasHealed && isSlow(fault, fault.healingNanos(), fault.healedNanos()));
   }
 
-  /// A membership change needs a quorum, so its time counts from the end of the other faults.
+  /// Returns whether a phase of a fault took too long. A membership change needs a quorum, so its
+  /// time counts from the end of the other faults.
   private boolean isSlow(RecordedFault fault, long fromNanos, long toNanos) {
     if (!fault.has(FaultEffect.CHANGES_MEMBERSHIP)) {
       return isSlow(fromNanos, toNanos);

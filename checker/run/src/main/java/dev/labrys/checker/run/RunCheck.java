@@ -41,9 +41,9 @@ import java.util.function.Function;
 
 /// The result of all checks of a run.
 ///
-/// @param checkResults the violations by severity, and then the other checkResults
+/// @param checkResults the violations by severity, and then the other results
 /// @param remarks sentences for readers of the report
-/// @param invariants those that the events of the nodes sufficed to check
+/// @param invariants the invariants that the events of the nodes sufficed to check
 public record RunCheck(
     List<CheckResult> checkResults, List<String> remarks, Set<Invariant> invariants) {
   /// The checks that need nothing but the record. To add a check, add it here.
@@ -77,7 +77,8 @@ public record RunCheck(
         budget);
   }
 
-  /// Checks a run whose node events `raft` has already consumed; empty if there are none.
+  /// Checks a run whose node events have already been consumed by `raft`, which is empty if the
+  /// nodes reported no events.
   public static RunCheck of(RunRecord record, Optional<RaftCheck> raft, SearchBudget budget) {
     List<String> remarks = remarks(record.events());
     Trend.of(record).forEach(trend -> remarks.add(trend.remark()));

@@ -96,7 +96,7 @@ public final class Audit {
 
   /// The load that has preceded the audit.
   ///
-  /// @param clients its pool, which is closed
+  /// @param clients the client pool of the load, which is closed
   /// @param operations the number of its operations
   /// @param isStopped whether the run should end early, and so skip the replicas
   public record Load(ClientPool clients, long operations, BooleanSupplier isStopped) {}
@@ -190,8 +190,8 @@ public final class Audit {
         : nonLocal;
   }
 
-  /// The leadership of an existing cluster is left alone by a run without faults. Without statuses,
-  /// there is no leader to ask.
+  /// Returns whether the audit may transfer the leadership. The leadership of an existing cluster
+  /// is left alone by a run without faults. Without statuses, there is no leader to ask.
   private boolean mayTransfer() {
     return cluster.capabilities().has(Capability.TRANSFER_LEADERSHIP)
         && events.entries(Entry.FeaturesDeclared.class).stream()
@@ -315,8 +315,8 @@ public final class Audit {
             listener -> connector.connectLocally(clientsOf(List.of(node)), unrecorded, listener));
   }
 
-  /// Returns a test of whether `nodes` have come closer, since it was last made, to the highest
-  /// index that any node has applied now.
+  /// Returns a test of whether `nodes` have made progress since its previous call. Progress counts
+  /// only up to the highest index that any node has applied now.
   private BooleanSupplier catchUpOf(List<NodeId> nodes) {
     long target = cluster.nodes().stream().mapToLong(this::applied).max().orElseThrow();
     AtomicLong best = new AtomicLong();

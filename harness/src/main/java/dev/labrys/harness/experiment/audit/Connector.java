@@ -13,7 +13,8 @@ import java.util.Optional;
 /// Opens new connections to a real or simulated cluster.
 public interface Connector {
 
-  /// Returns a pool with one new client for each element of `nodes`, which is its own node.
+  /// Returns a pool with one new client for each element of `nodes`. Each client is assigned to
+  /// that node.
   ClientPool connect(
       List<NodeId> nodes,
       Client.Routing routing,

@@ -26,7 +26,7 @@ final class RetryBudget {
   private volatile long progressNanos;
 
   /// @param isOver whether the step must end regardless
-  /// @param nanos 0 for a single attempt
+  /// @param nanos the maximum time without progress; 0 for a single attempt
   RetryBudget(
       RunEvents events, Timeline timeline, Audit.Clock clock, BooleanSupplier isOver, long nanos) {
     this.events = events;

@@ -266,8 +266,8 @@ public record Experiment(
       return tested().tolerances(deployment, settings);
     }
 
-    /// Returns what the system file has chosen. The file of a running cluster has its own limits on
-    /// the load.
+    /// Returns the recovery bound and the load that the system file sets. The file of a running
+    /// cluster has its own limits on the load.
     public Tuning tuning() {
       return running.isPresent() ? tested().tuning().withoutLoad() : tested().tuning();
     }
@@ -456,8 +456,8 @@ public record Experiment(
   public enum Demand {
     /// Each kind of fault in the plan must be injected, because the user has asked for it.
     EVERY_FAULT,
-    /// A minority must be away for a bound. Random faults get that as a first step, if there is
-    /// time.
+    /// A minority must be unavailable for a recovery bound. A plan of random faults begins with
+    /// such a step, if the run is long enough.
     MINORITY_LOSS,
     /// The system is held to the promise `idle-periods`, whether or not it makes it.
     IDLE_PERIODS
@@ -476,7 +476,7 @@ public record Experiment(
       demands = List.copyOf(demands);
     }
 
-    /// Returns a copy with another plan, without the demands that concern this one.
+    /// Returns a copy with another plan, without the demands that concern the current plan.
     NemesisPlan with(Plan other) {
       return new NemesisPlan(
           other, recovery, demands.stream().filter(Demand.IDLE_PERIODS::equals).toList());

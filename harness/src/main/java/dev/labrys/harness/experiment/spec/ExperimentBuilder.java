@@ -103,7 +103,8 @@ public final class ExperimentBuilder {
         .routing(load.routing());
   }
 
-  /// Sets the values that `chosen` has. Its bound applies to faults that are set later.
+  /// Sets the values that are present in `chosen`. Its recovery bound applies only to faults that
+  /// are set after this call.
   public ExperimentBuilder tuned(Tuning chosen) {
     tuning = chosen;
     chosen.clientTimeout().ifPresent(this::timeout);
@@ -176,7 +177,8 @@ public final class ExperimentBuilder {
         isShrunk);
   }
 
-  /// The default needs the system, which a saved run must not load before it is trusted.
+  /// Returns the request rate. The default is computed only if it is needed, because that loads the
+  /// system, which a saved run must not do before it is trusted.
   private double rateOrDefault() {
     if (rate != null) {
       return rate;

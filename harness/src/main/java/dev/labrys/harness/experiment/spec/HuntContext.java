@@ -10,7 +10,7 @@ import java.util.Set;
 ///   pinned
 /// @param isSizePinned whether the user has chosen the number of nodes
 public record HuntContext(List<String> drawnSettings, boolean isSizePinned, KnownFindings known) {
-  /// The value for a single run.
+  /// The context of a run that is not part of a hunt.
   public static final HuntContext NONE = new HuntContext(List.of(), false, KnownFindings.NONE);
 
   public HuntContext {

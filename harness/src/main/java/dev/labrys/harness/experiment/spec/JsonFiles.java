@@ -90,7 +90,7 @@ public final class JsonFiles {
 
   /// Reads a record whose field `versionField` has the version of its format.
   ///
-  /// @throws MalformedRunException also if that differs from `version`
+  /// @throws MalformedRunException if the file is malformed, or its version differs from `version`
   public static <T extends Record> T read(
       Path file, String versionField, int version, Class<T> type) throws IOException {
     JsonNode found = read(file, ObjectNode.class).path(versionField);

@@ -102,14 +102,16 @@ public record KnownFinding(
         && circumstances.faults().containsAll(faults);
   }
 
-  /// If nodes have different values, one of them is enough.
+  /// Returns whether a setting has the required value. If nodes have different values, one match is
+  /// enough.
   private boolean matchesSetting(String name, Circumstances circumstances) {
     String actual = circumstances.settings().get(name);
     return actual != null
         && (actual.equals(set.get(name)) || Setting.valuesByNode(actual).contains(set.get(name)));
   }
 
-  /// A system may report its version among other words, as in `etcd Version: 3.4.23`.
+  /// Returns whether the reported version is the required one. A system may report its version
+  /// among other words, as in `etcd Version: 3.4.23`.
   private boolean matchesVersion(String reported) {
     return version.isEmpty()
         || Pattern.compile("(?<![\\w.])v?" + Pattern.quote(version) + "(?![\\w.-])")

@@ -18,7 +18,8 @@ public record KnownFindings(String system, List<KnownFinding> entries) {
   /// The entry that accepts every finding whose cause is proven to be a bug on record.
   public static final String REPORTED = "reported";
 
-  /// Neither the order of the settings nor the directory of a library matters for an [ID][#id].
+  /// Normalizes the name of the system, so that neither the order of the settings nor the directory
+  /// of a library affects an [ID][#id].
   public KnownFindings {
     system =
         Stream.of(system.split(" ", -1))

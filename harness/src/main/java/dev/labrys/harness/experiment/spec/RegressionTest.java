@@ -19,7 +19,7 @@ import java.util.Optional;
 /// @param finding the finding, in the syntax of a [KnownFinding]
 /// @param cause the bug on record to which it was attributed
 /// @param description its first violation
-/// @param invariant the one that it violated, which must be checked for a pass
+/// @param invariant the invariant that it violated, which must be checked for a pass
 /// @param system the name of a built-in system, or a path relative to the file
 /// @param label the [system][KnownFindings#system] to which the IDs of known findings refer
 /// @param known the findings that don't fail the test

@@ -111,7 +111,8 @@ public record RunFolder(Path path) {
     return read(experiment());
   }
 
-  /// A folder from elsewhere may have links to other files, or pipes that would block a reader.
+  /// Rejects symbolic links and special files. A folder from elsewhere may have links to other
+  /// files, or pipes that would block a reader.
   private void requireOwnFiles() throws IOException {
     for (Path file :
         Stream.concat(
@@ -142,7 +143,7 @@ public record RunFolder(Path path) {
         .build();
   }
 
-  /// What the run has inherited from its hunt, if anything.
+  /// The file with the context that the run has inherited from its hunt, if any.
   public Path huntContext() {
     return path.resolve("hunt-context.json");
   }

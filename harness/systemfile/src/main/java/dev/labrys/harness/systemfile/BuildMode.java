@@ -7,13 +7,13 @@ import java.util.Map;
 /// What simulated systems are built for. Builds learn it from environment variables, some of which
 /// compilers read themselves.
 public sealed interface BuildMode {
-  /// For fast runs.
+  /// A build for fast runs.
   record Ordinary() implements BuildMode {}
 
-  /// For nodes that report which code they run.
+  /// A build whose nodes report which code they run.
   record Profile() implements BuildMode {}
 
-  /// For a debugger.
+  /// A build for a debugger.
   ///
   /// @param port where nodes listen if their debugger uses a socket
   record Debug(int port) implements BuildMode {}

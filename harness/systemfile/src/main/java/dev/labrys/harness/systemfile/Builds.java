@@ -417,7 +417,7 @@ final class Builds implements AutoCloseable {
     };
   }
 
-  /// A command may end while its shutdown hooks run.
+  /// Deletes a folder. This is synchronized because a command may end while its shutdown hooks run.
   private static synchronized void delete(Path folder) throws IOException {
     FileTrees.delete(folder);
   }

@@ -27,7 +27,7 @@ final class Commands {
     return run(purpose, command, folder, Map.of());
   }
 
-  /// @param variables those to add to its environment
+  /// @param variables the variables to add to the environment of the command
   static String run(
       String purpose, List<String> command, Path folder, Map<String, String> variables)
       throws IOException {

@@ -86,7 +86,8 @@ final class Inheritance {
     return new LinkedHashMap<>(file.map(field.key(), yaml -> yaml));
   }
 
-  /// A setting that only gets a new default keeps its type.
+  /// Merges the declaration of a setting with the inherited one. A setting that only gets a new
+  /// default keeps its type.
   private static Yaml withDefault(Yaml inherited, Yaml own) {
     if (inherited instanceof Yaml.Mapping declaration && own instanceof Yaml.Scalar) {
       Map<String, Yaml> fields = new LinkedHashMap<>(declaration.fields());

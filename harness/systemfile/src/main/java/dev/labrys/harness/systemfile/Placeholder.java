@@ -111,7 +111,7 @@ public enum Placeholder {
     return group.fields().contains(field);
   }
 
-  /// Returns its name and, for an address, the names of its parts.
+  /// Returns the name of this placeholder and, for an address, the names of its parts.
   public Stream<String> names() {
     String name = name().toLowerCase(Locale.ROOT).replace('_', '-');
     return ADDRESSES.contains(this)

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// The steps to perform before the first node starts.
 ///
 /// @param programs the required programs, each with installation instructions
-/// @param sdk the one that the build needs a copy of
+/// @param sdk the SDK that the build needs a copy of
 /// @param libraries the Maven coordinates of the required libraries
 /// @param build the command that builds the nodes
 /// @param coverage the tool that measures their coverage

@@ -86,7 +86,8 @@ record Recipe(
     return simulatesJava() || simulatesBinaries();
   }
 
-  /// A Java client uses real sockets, and the programs of an image are not on this machine.
+  /// Returns whether the nodes can be simulated as binaries. A Java client rules that out because
+  /// it uses real sockets, and an image because its programs are not on this machine.
   boolean simulatesBinaries() {
     return switch (driver) {
       case BINARY -> start.isPresent() && client.isEmpty() && image.isEmpty();

@@ -27,8 +27,9 @@ record Releases(Settings settings) {
 
   static final Set<String> SETTINGS = Set.of(VERSION, UPGRADE_TO, DOWNGRADE_TO);
 
-  /// A complete number. Given less, a package manager would choose the rest, which must be on
-  /// record. A suffix can't name a commit, as that of a Go pseudo-version does.
+  /// Matches a complete release number. With a partial one, a package manager would choose the
+  /// release, and the record would not show which. A suffix can't name a commit, as that of a Go
+  /// pseudo-version does.
   private static final Pattern NUMBER =
       Pattern.compile("\\d+(\\.\\d+){2,3}(-(?i:alpha|beta|rc|preview)\\.?\\d{1,3})?");
 

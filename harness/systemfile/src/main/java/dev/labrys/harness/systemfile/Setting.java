@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// The declaration of a setting.
 ///
-/// @param choices its only values; empty if any value of its type is valid
+/// @param choices the permitted values; empty if any value of its type is valid
 /// @param defaultValue the default; empty if there is none
 /// @param isRequired whether runs need a value for it
 public record Setting(
@@ -87,7 +87,7 @@ public record Setting(
     return setting;
   }
 
-  /// Splits a value such as `1/64/8`. Any other value is that of all nodes.
+  /// Splits a value such as `1/64/8` into one value per node. Any other value applies to all nodes.
   public static List<String> valuesByNode(String value) {
     return Type.PER_NODE.accepts(value) ? List.of(value.split("/", -1)) : List.of(value);
   }

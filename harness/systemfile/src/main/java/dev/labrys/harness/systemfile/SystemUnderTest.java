@@ -172,7 +172,7 @@ public record SystemUnderTest(
     return deployment == Deployment.SIMULATION && recipe.simulatesServers();
   }
 
-  /// Returns whether those servers are native programs.
+  /// Returns whether a deployment simulates servers that are native programs.
   public boolean simulatesBinaries(Deployment deployment) {
     return deployment == Deployment.SIMULATION && recipe.simulatesBinaries();
   }
@@ -246,7 +246,8 @@ public record SystemUnderTest(
     return HuntFields.Rule.holding(hunts.notTolerated(), deployment, conditions(chosen));
   }
 
-  /// A working tree is expected to tolerate what the default release does.
+  /// Returns the settings that determine what the system tolerates. A working tree is expected to
+  /// tolerate what the default release does.
   private Settings conditions(Settings chosen) {
     Settings all = resolve(chosen);
     return recipe
@@ -280,7 +281,7 @@ public record SystemUnderTest(
     return sentences;
   }
 
-  /// Returns whether its simulated nodes are built with Go.
+  /// Returns whether the simulated nodes of this system are built with Go.
   public boolean isGoAdapter() {
     return recipe.simulate().isPresent() && recipe.preparation().programs().containsKey("go");
   }

@@ -29,7 +29,7 @@ public final class Systems {
         : name;
   }
 
-  /// Returns a bundled system, that of a system file, or the lab in a directory.
+  /// Returns a bundled system, the system that a file describes, or the lab in a directory.
   ///
   /// @throws InvalidInputException if there is no such system, or its file is invalid
   public static SystemUnderTest named(String name) {

@@ -92,7 +92,8 @@ enum VendoredSdk {
     }
   }
 
-  /// Another command may be reading a file, so it is replaced in one step.
+  /// Returns the temporary path for the new contents of `file`. Another command may be reading the
+  /// file, so it is replaced in one step.
   private static Path successor(Path file) {
     return file.resolveSibling("next-" + ProcessHandle.current().pid());
   }

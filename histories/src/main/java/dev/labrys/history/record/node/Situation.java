@@ -93,12 +93,12 @@ public enum Situation {
     return description;
   }
 
-  /// Returns the features without which it can't be observed.
+  /// Returns the features without which this situation can't be observed.
   public List<Feature> features() {
     return features;
   }
 
-  /// Says what an adapter with the `declared` features needs in order to reach it.
+  /// Says what an adapter with the `declared` features needs in order to reach this situation.
   public String need(Set<Feature> declared) {
     if (declared.contains(Feature.PROCESS)
         && (features.contains(MESSAGES) || this == BROKEN_CONNECTION)) {

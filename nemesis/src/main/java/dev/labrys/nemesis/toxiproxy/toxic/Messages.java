@@ -29,7 +29,7 @@ final class Messages implements Stage {
   /// The bytes received but not yet decoded.
   private DecodeBuffer undecoded = new DecodeBuffer();
 
-  /// Null while the stream passes unchanged.
+  /// The decoder of messages; null while the stream passes through unchanged.
   private Framing.@Nullable Decoder decoder;
 
   /// The first frame in `undecoded`, if its length is known but it is incomplete.

@@ -27,7 +27,8 @@ import java.util.zip.ZipFile;
 
 /// Reads class files, and generates calls.
 final class ClassFiles {
-  /// Stack maps would need the whole class hierarchy, so the simulation runs without verification.
+  /// The options for class files, which drop stack maps. Computing them would need the whole class
+  /// hierarchy, so the simulation runs without verification.
   static final ClassFile FORMAT = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
 
   static final ClassDesc CALLS = ClassDesc.of("jdk.internal.sim.Calls");

@@ -31,9 +31,9 @@ import java.util.random.RandomGenerator;
 /// This model applies to Java servers and binaries. Nodes that are step functions use the simpler
 /// model of `SimDisk`.
 public enum Durability {
-  /// ext4 with default options. Changes of metadata survive in order, and a sync commits them all,
-  /// unless it needs none. Each file keeps a prefix of its unsynced writes, and a page that a
-  /// committed truncation has cut in two.
+  /// The model of ext4 with default options. Changes of metadata survive in order, and any sync
+  /// commits them all, except an `fdatasync` of blocks that were only overwritten. Each file keeps
+  /// a prefix of its unsynced writes, and a page that a committed truncation has cut in two.
   EXT4,
 
   /// A sync covers one file or directory. Each directory, and each page of a file, keeps a prefix
@@ -43,7 +43,8 @@ public enum Durability {
   private static final int[] LOSS_PERCENTAGES = {100, 100, 30, 3};
   private static final int TORN_PERCENTAGE = 75;
 
-  /// Linux writes back data of 30 seconds ago, and looks for it every five.
+  /// The age at which unsynced data is durable. Linux writes back data that is 30 seconds old, and
+  /// looks for such data every five seconds.
   private static final long WRITEBACK_MILLIS = 35_000;
 
   /// ext4 commits its journal at this interval.

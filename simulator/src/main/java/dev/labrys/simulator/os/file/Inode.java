@@ -23,7 +23,7 @@ public final class Inode {
   boolean isDirectory;
   long modifiedMillis;
 
-  /// Whether it has been created, resized or given new blocks since its last sync began.
+  /// Whether the file has been created, resized or given new blocks since its last sync began.
   boolean hasNewLayout = true;
 
   private final TreeMap<Long, byte[]> pages = new TreeMap<>();

@@ -16,8 +16,8 @@ public final class Connection {
   /// The number of bytes that may be written and not yet read.
   public static final int WINDOW_BYTES = 256 << 10;
 
-  /// Linux starts with this timeout. Its backoff is left out, because a recovery that waits for
-  /// that is not the program's fault.
+  /// The retransmission timeout, which is Linux's initial one. Backoff is not modeled, because a
+  /// recovery that it delays is not the program's fault.
   private static final long RETRANSMIT_NANOS = 200_000_000;
 
   private static final long ACKNOWLEDGE_NANOS = 150_000_000;
@@ -165,7 +165,7 @@ public final class Connection {
     }
   }
 
-  /// Like Linux, it resets the connection if there is unread data.
+  /// Closes this end. As on Linux, the connection is reset if there is unread data.
   public void close() {
     isClosed = true;
     if (available > 0 || !isEstablished()) {

@@ -14,7 +14,7 @@ public abstract sealed class Endpoint extends Pollable permits TcpSocket, UdpSoc
   private static final Option SEND_BUFFER = new Option(1, 7);
   private static final Option RECEIVE_BUFFER = new Option(1, 8);
 
-  /// Only `SO_LINGER` has an effect.
+  /// The values of the socket options. Only `SO_LINGER` has an effect.
   public final Map<Option, Integer> options =
       new HashMap<>(Map.of(LINGER, -1, SEND_BUFFER, 1 << 17, RECEIVE_BUFFER, 1 << 17));
 

@@ -22,7 +22,7 @@ public final class Epoll extends Pollable {
     private final long data;
     private long reportedEdges = -1;
 
-    /// @param number that of the descriptor
+    /// @param number the number of the descriptor
     /// @param data what the program gets with the events
     public Interest(int number, Pollable target, int events, long data) {
       this.number = number;

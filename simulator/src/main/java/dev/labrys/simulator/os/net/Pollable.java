@@ -21,7 +21,7 @@ public abstract sealed class Pollable implements Descriptor permits Endpoint, Ep
 
   abstract int readiness();
 
-  /// Is called once, when the descriptor is closed.
+  /// Releases the resources of this descriptor. It is called once, when the descriptor is closed.
   void release() {}
 
   /// Returns those of `events` that have occurred, and any error.

@@ -24,7 +24,7 @@ record Segment(
     byte[] data) {
   static final byte[] NO_DATA = {};
 
-  /// The kinds up to `PROBE` are retransmitted until they are acknowledged.
+  /// The kind of a segment. The kinds up to `PROBE` are retransmitted until they are acknowledged.
   enum Kind {
     CONNECT,
     ACCEPT,

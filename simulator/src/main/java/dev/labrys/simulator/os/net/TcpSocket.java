@@ -73,7 +73,7 @@ public final class TcpSocket extends Endpoint {
     connection.onChange(this::changed);
   }
 
-  /// Returns null if the socket has not connected.
+  /// Returns the connection, or null if the socket has not connected.
   public @Nullable Connection connection() {
     return connection;
   }

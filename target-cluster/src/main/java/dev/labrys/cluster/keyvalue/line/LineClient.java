@@ -43,7 +43,8 @@ public final class LineClient implements Client {
     }
   }
 
-  /// JSON has no keywords, so they are sent as strings, and restored where the reply repeats them.
+  /// Sends an action of one of the server's own models. JSON has no keywords, so they are sent as
+  /// strings, and restored where the reply repeats them.
   private Value send(Action action, Duration timeout) throws IOException {
     Map<Value, Value> keywords = new HashMap<>();
     Value input =

@@ -158,7 +158,8 @@ public final class LineStore implements KeyValueStore {
     return routing == Client.Routing.LEADER || node != 0;
   }
 
-  /// A client that always continued with the same node could be cut off by one that is paused.
+  /// Switches to another node. The choice rotates, because a client that always continued with the
+  /// same node could be cut off by one that is paused.
   private void moveOn() {
     if (routing == Client.Routing.LEADER) {
       switchTo((node + 1) % nodes.size());

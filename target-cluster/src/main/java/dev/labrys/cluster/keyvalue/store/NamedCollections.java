@@ -32,7 +32,8 @@ final class NamedCollections<C extends Collection<Datum>> {
     return byName.computeIfAbsent(name, _ -> factory.get()).add(element.compact());
   }
 
-  /// Must be called after each removal from the collection named `name`.
+  /// Discards the collection named `name` if it is empty. This must be called after each removal
+  /// from it.
   void removed(String name) {
     if (named(name).isEmpty()) {
       byName.remove(name);

@@ -35,7 +35,8 @@ public final class AuditCheck {
     this.replicas = new Replicas(record);
   }
 
-  /// Returns nothing for a run that ended before its audit, which other checks report.
+  /// Checks the audit of a run. Returns no results if the run ended before its audit, which other
+  /// checks report.
   public static List<CheckResult> check(RunRecord record) {
     return record.events().start(Entry.Phase.FINAL_READS).isEmpty()
         ? List.of()
@@ -99,8 +100,8 @@ public final class AuditCheck {
     return results;
   }
 
-  /// The final reads have a recovery bound of their own, because permanent faults are healed just
-  /// before them.
+  /// Judges an audit step in which reads failed. The final reads have a recovery bound of their
+  /// own, because permanent faults are healed just before them.
   private CheckResult judgeFailedReads(Timed<Entry.Audited> step) {
     Entry.Audited reads = step.entry();
     String problem =

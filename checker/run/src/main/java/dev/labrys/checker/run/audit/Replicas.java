@@ -82,8 +82,9 @@ public final class Replicas {
     return methods;
   }
 
-  /// Replicas that have lost the same data agree with each other. So their hashes count only if one
-  /// of them was read, or no node is at another position.
+  /// Returns whether the replica of `node` counts as audited by its hash. Replicas that have lost
+  /// the same data agree with each other, so their hashes count only if one of them was read, or no
+  /// node is at another position.
   private boolean isComparedByHash(String node) {
     List<Entry.Hashed> group = comparableHashes(node);
     return group.size() > 1
@@ -419,7 +420,8 @@ public final class Replicas {
         new Interval(step.entry().progressNanos(), step.nanos()), node -> mayWaitFor(step, node));
   }
 
-  /// A follower waits only for its leader, but a leader may wait for any node.
+  /// Returns whether an audit step may have been waiting for `node`. A follower waits only for its
+  /// leader, but a leader may wait for any node.
   private boolean mayWaitFor(Timed<Entry.Audited> step, String node) {
     return switch (step.entry().step()) {
       case CLUSTER, LEADER, TRANSFER -> true;

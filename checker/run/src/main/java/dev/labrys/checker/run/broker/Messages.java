@@ -85,7 +85,8 @@ final class Messages {
 
   /// Records a violation, unless there already is one of its kind.
   ///
-  /// @param operations its proof, starting with the operation whose result is wrong
+  /// @param operations the operations that prove the violation, starting with the operation whose
+  ///   result is wrong
   void report(Violation.Kind kind, String evidence, List<Operation> operations) {
     violations.computeIfAbsent(
         kind,
@@ -118,7 +119,8 @@ final class Messages {
     return Optional.of(history.contactedNode(operation.index())).filter(node -> !node.isEmpty());
   }
 
-  /// Returns the first violation of each kind, or else whether there could have been one.
+  /// Returns the first violation of each kind. If there is none, the result is valid, or vacuous if
+  /// no messages were delivered or read back.
   ///
   /// @param deliveries the number of messages that consumers received
   List<CheckResult> results(long deliveries) {

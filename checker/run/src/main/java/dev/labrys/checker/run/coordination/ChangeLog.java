@@ -81,7 +81,8 @@ final class ChangeLog {
     }
   }
 
-  /// Returns false if the update already has another revision.
+  /// Records the revision at which an update was committed. Returns false if the update already has
+  /// another revision.
   private boolean commit(Commit commit) {
     Update update = commit.update();
     Commit known = commits.putIfAbsent(update, commit);
@@ -136,8 +137,9 @@ final class ChangeLog {
         .forEach(this::verify);
   }
 
-  /// Each pending deletion can explain one disappearance of the key. The earliest is the best
-  /// candidate, because only its call limits when it takes effect.
+  /// Checks the observations of one key against its changes. Each pending deletion can explain one
+  /// disappearance of the key. The earliest is the best candidate, because only its call limits
+  /// when it takes effect.
   private void verify(String name, List<Observation> ofKey) {
     NavigableMap<Long, Change> history = new TreeMap<>(changes(name));
     Deque<Update> pending =

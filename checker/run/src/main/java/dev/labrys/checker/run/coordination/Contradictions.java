@@ -22,7 +22,7 @@ final class Contradictions {
   private final IntFunction<String> contactedNodes;
   private final Map<Violation.Id, CheckResult.Violated> earliest = new LinkedHashMap<>();
 
-  /// Reports count all of these, but explain only one.
+  /// The writes that were lost. Reports count all of them, but explain only one.
   private final Set<Operation> lostWrites = new LinkedHashSet<>();
 
   Contradictions(String model, RunRecord record) {

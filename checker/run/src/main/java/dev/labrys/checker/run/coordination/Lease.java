@@ -31,7 +31,8 @@ final class Lease {
     }
   }
 
-  /// @param operations those that may have happened, in the order of their calls
+  /// @param operations the operations on the lease that may have happened, in the order of their
+  ///   calls
   Lease(List<Operation> operations) {
     this.operations = operations;
     title = "lease " + operations.getFirst().key();

@@ -94,8 +94,9 @@ public final class Leases {
         .ifPresent(promise -> found.add(Violation.Kind.EARLY_EXPIRY, end, promise.fact()));
   }
 
-  /// A new leader may restart every TTL, and add an election timeout. So only time under one leader
-  /// and without faults counts, and the recovery bound is granted on top.
+  /// Checks that a lease that was seen alive should not yet have expired. A new leader may restart
+  /// every TTL, and add an election timeout. Only time under one leader and without faults
+  /// therefore counts, and the recovery bound is added to it.
   private void checkNotLate(Lease lease, Fact alive) {
     long now = alive.operation().callTime();
     Optional<Window> window =

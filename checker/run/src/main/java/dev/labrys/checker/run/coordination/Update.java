@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// A transaction that performs its steps if its conditions hold. It has at most one step for each
-/// key, and that of a compared key returns its current state.
+/// key, and the step of a compared key returns that key's current state.
 ///
 /// @param conditions the revision at which each compared key must have last changed
 record Update(Operation operation, Map<String, Long> conditions, List<Step> steps) {

@@ -148,7 +148,8 @@ public final class CoverageCheck {
                     : CheckResult.count(terms, "term") + " had a leader"));
   }
 
-  /// A single node has no failover to test. It may lead again after a restart without a new term.
+  /// Returns whether the faults should have caused an election. A single node has no failover to
+  /// test. It may lead again after a restart without a new term.
   private boolean expectsElection(List<RecordedFault> faults) {
     return record.setup().faultSource() == Setup.FaultSource.NEMESIS
         && faults.stream().anyMatch(fault -> fault.has(FaultEffect.MAY_DEPOSE_LEADER))

@@ -35,7 +35,7 @@ public record CrashPointCoverage(List<String> seen, List<String> killed, List<St
         union(seen, other.seen), union(killed, other.killed), union(poweredOff, other.poweredOff));
   }
 
-  /// Returns the number of points that were tried in either way.
+  /// Returns the number of crash points that were tried with a kill or a power loss.
   public int tried() {
     return union(killed, poweredOff).size();
   }

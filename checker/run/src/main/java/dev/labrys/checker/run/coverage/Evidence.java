@@ -33,10 +33,11 @@ import java.util.stream.Stream;
 /// @param failures how often each kind of operation, and each command, failed or had no reply. A
 ///   compare-and-set that does not match is not among them, because the checker verifies that reply
 public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String, Long> failures) {
-  /// Fewer operations of one kind may all fail by chance, as during an election.
+  /// The number of failures from which a kind of operation that never succeeded prevents a pass.
+  /// Fewer operations may all fail by chance, as during an election.
   public static final int MIN_FAILURES = 30;
 
-  /// The same for commands, whose attempts are seconds apart.
+  /// The equivalent of [#MIN_FAILURES] for commands, whose attempts are seconds apart.
   private static final int MIN_COMMAND_FAILURES = 5;
 
   public static final Evidence NONE = new Evidence(Set.of(), Set.of());
@@ -106,7 +107,7 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
 
   /// Returns the evidence of one run.
   ///
-  /// @param settings those that were drawn for it, as `KEY=VALUE`
+  /// @param settings the settings that were drawn for the run, as `KEY=VALUE`
   /// @param checked the invariants that were checked in it
   public static Evidence of(RunRecord record, List<String> settings, Set<Invariant> checked) {
     return new Evidence(Set.of(), checked.stream().map(Subject::of).collect(Collectors.toSet()))
@@ -119,8 +120,8 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
         .plus(ofConfiguration(record, settings));
   }
 
-  /// Runs with all nodes don't make up for one whose loss of a minority has failed, or was left
-  /// undecided.
+  /// Returns the evidence that liveness was judged while a minority was unavailable. If a run
+  /// planned that and did not achieve it, runs with all nodes don't make up for it.
   public static Evidence ofAvailability(RunEvents events) {
     Set<Subject> subject = Set.of(new Subject(Subject.Kind.AVAILABILITY, ""));
     return new Evidence(
@@ -128,7 +129,8 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
         new Health(events).judgedWindows().stream().allMatch(Window::isWhole) ? Set.of() : subject);
   }
 
-  /// If a cluster accepts no write at all, runs with another size or setting don't make up for it.
+  /// Returns the evidence that writes succeed with the cluster size and settings of a run. If a
+  /// cluster accepts no write at all, runs with another size or setting don't make up for it.
   private static Evidence ofConfiguration(RunRecord record, List<String> settings) {
     Set<Subject> configuration = new TreeSet<>();
     configuration.add(
@@ -143,8 +145,8 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
     return hasTried ? new Evidence(configuration, Set.of()) : NONE;
   }
 
-  /// A write counts only if it changed the state, which a compare-and-set that does not match does
-  /// not.
+  /// Returns the evidence for each kind of operation of a model. A write counts only if it changed
+  /// the state, so a compare-and-set that does not match is no evidence.
   static Evidence ofOperations(String model, List<Operation> operations) {
     Function<Operation, Subject> subject = each -> Subject.of(model, each);
     return new Evidence(
@@ -184,7 +186,8 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
     return features;
   }
 
-  /// A node may refuse any snapshot, so all requests of a run count as one attempt.
+  /// Returns the evidence that requested snapshots were taken. A node may refuse any snapshot, so
+  /// all requests of a run count as one attempt.
   private static Evidence ofSnapshots(RunEvents events) {
     String kind = "snapshot";
     return events.faults().stream()

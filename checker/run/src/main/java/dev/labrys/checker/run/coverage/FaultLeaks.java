@@ -27,7 +27,8 @@ final class FaultLeaks {
   /// The time within which a write shows in the status of the leader that has acknowledged it.
   private static final long STATUS_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /// Messages that a node had buffered before the cut can advance its commit index too, but
+  /// The number of times that a node must advance during a fault to show that the fault did not
+  /// work. Messages that a node had buffered before the cut can advance its commit index too, but
   /// briefly.
   private static final int MIN_ADVANCES = 5;
 
@@ -79,7 +80,9 @@ final class FaultLeaks {
                     .formatted(write.function(), Timed.seconds(write.interval().fromNanos()))));
   }
 
-  /// An orchestrator may replace a paused node. A gateway may repeat its last status.
+  /// Looks for a node that kept answering while it should have been paused. Only distinct statuses
+  /// count, because a gateway may repeat the last one. The check is skipped if an orchestrator may
+  /// have replaced the node.
   private Optional<CheckResult> findAnswerWhilePaused(RecordedFault pause) {
     if (!pause.has(FaultEffect.PAUSES_PROCESS) || record.setup().hasExternalRestarts()) {
       return Optional.empty();
@@ -122,7 +125,8 @@ final class FaultLeaks {
                 .formatted(node, Timed.seconds(cut.activeNanos()))));
   }
 
-  /// A gateway may pass a request to any node, so its replies show nothing about its own.
+  /// Returns whether `node` kept acknowledging requests during a fault. This is never assumed with
+  /// gateways, because a gateway may pass a request to any node.
   private boolean keptServing(String node, RecordedFault fault) {
     return record.events().all(Entry.GatewaysUsed.class).isEmpty()
         && keptAcknowledging(fault, node::equals);

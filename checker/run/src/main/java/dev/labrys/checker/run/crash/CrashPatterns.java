@@ -31,7 +31,7 @@ public final class CrashPatterns {
           """,
           Pattern.MULTILINE | Pattern.COMMENTS);
 
-  /// Matches messages about the host's other resources than those of a [Shortage].
+  /// Matches messages about exhausted host resources that [Shortage] does not cover.
   private static final Pattern RESOURCE_EXHAUSTION =
       Pattern.compile(
           "no space left on device|disk quota exceeded|resource temporarily unavailable",

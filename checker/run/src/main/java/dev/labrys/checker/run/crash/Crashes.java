@@ -57,7 +57,7 @@ public final class Crashes {
     return new Crashes(events).check();
   }
 
-  /// Returns the violation that a panic is, unless a fault excuses it.
+  /// Returns the violation for a panic, unless a fault excuses the panic.
   public static Violation violation(Timed<Entry.Panicked> panic) {
     String node = panic.entry().node();
     String reason = panic.entry().reason();

@@ -134,7 +134,8 @@ public record Excuses(RunEvents events) {
         .orElse(Long.MIN_VALUE);
   }
 
-  /// A node that starts with damaged files keeps them, and is never repaired.
+  /// Returns when the damage that `fault` did to `node` was repaired. A node that starts with
+  /// damaged files keeps them, and is never repaired.
   private long repairNanos(RecordedFault fault, String node) {
     return events.all(Entry.Repaired.class).stream()
         .filter(repair ->

@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 /// The consecutive failures of an [Obligation], until an attempt succeeds. This class decides
 /// whether they are a violation, and knows neither faults nor what is owed.
 final class Debt {
-  /// Fewer attempts may all fail by chance.
+  /// The minimum number of failures that proves a violation. Fewer attempts may all fail by chance.
   private static final int MIN_FAILURES = 5;
 
   final Obligation obligation;
   final long fromNanos;
 
-  /// Whether nothing has been attempted successfully yet, although every window must show that.
+  /// Whether this debt was opened at the start of its window, which must show at least one success.
   final boolean isInitial;
 
   private final long boundNanos;
@@ -26,7 +26,7 @@ final class Debt {
 
   /// An attempt that has failed.
   ///
-  /// @param detail says how, and is evaluated only for a report
+  /// @param detail describes the failure, and is evaluated only for a report
   record Failure(long fromNanos, long toNanos, Supplier<String> detail) {}
 
   Debt(Obligation obligation, long fromNanos, boolean isInitial, long boundNanos) {

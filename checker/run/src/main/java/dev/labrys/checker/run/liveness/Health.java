@@ -36,8 +36,8 @@ import java.util.stream.Collectors;
 /// The [windows][Window] of a run, in which its cluster must make progress. This is the only
 /// definition of a healthy cluster. It knows faults, and nothing about what the cluster owes.
 public final class Health {
-  /// A delay of up to this fraction of the election timeout is no fault, nor is a drift of this
-  /// size.
+  /// Defines which faults are too mild to end a window: delays of up to the election timeout
+  /// divided by this number, and clock drifts of up to its reciprocal.
   private static final int MILD_DIVISOR = 20;
 
   private final RunEvents events;
@@ -56,13 +56,13 @@ public final class Health {
     SILENT,
     /// Some node may not count this node's vote.
     MAYBE_NO_VOTE,
-    /// No node counts its vote.
+    /// No node counts this node's vote.
     NO_VOTE,
-    /// The leader may have stopped sending it entries.
+    /// The leader may have stopped sending entries to this node.
     MAYBE_REMOVED
   }
 
-  /// Some nodes, or links such as `n1>n2`, are in a state for a time.
+  /// A period in which some nodes, or links such as `n1>n2`, are in one state.
   private record Span(State state, List<String> parts, long fromNanos, long toNanos) {}
 
   /// Computes the health from the entries so far.
@@ -225,7 +225,8 @@ public final class Health {
         .anyMatch(fault -> fault.overlaps(fault.has(FaultEffect.RETIRES_NODE) ? 0 : nanos, nanos));
   }
 
-  /// A node may also be down without a fault. The check of crashes judges that.
+  /// Adds the periods in which nodes were down, even without a fault. The check of crashes judges
+  /// whether they should have been.
   private void addDowntime(List<RecordedFault> faults) {
     Map<String, NavigableMap<Long, RecordedFault>> stops = new HashMap<>();
     faults.stream()
@@ -298,7 +299,8 @@ public final class Health {
               && !is(State.IMPAIRED, peer + ">" + node));
     }
 
-    /// Assumes the worst configuration: a doubtful vote counts only if it is outside the group.
+    /// Returns whether `group` is a connected majority that the other nodes can't disturb. This
+    /// assumes the worst configuration: a doubtful vote counts only if it is outside the group.
     private boolean isAble(Set<String> group) {
       Set<String> others = select(node -> !group.contains(node));
       long votes = group.stream().filter(node -> !is(State.MAYBE_NO_VOTE, node)).count();

@@ -27,8 +27,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Turns the observations in one [Window] into attempts at obligations, and keeps a [Debt] for each
-/// that is failing. It knows no fault. Requests must arrive in the order of their ends, and so must
-/// entries.
+/// that is failing. It knows nothing about faults. Requests must arrive in the order in which they
+/// ended, and entries in the order of their times.
 final class Ledger {
   /// The election timeouts after which a leader has lasted.
   private static final int STABLE_ELECTIONS = 4;
@@ -47,13 +47,13 @@ final class Ledger {
 
   /// The indexes of one node.
   private static final class Replica {
-    /// What all nodes must apply, according to its last status.
+    /// The index that all nodes must apply, according to this node's last status.
     long known = -1;
 
-    /// What it must apply itself. This does not grow until it is reached.
+    /// The index that this node must apply. It does not grow until the node has reached it.
     long target = Long.MAX_VALUE;
 
-    /// The highest index that it has applied in this window, once it has answered.
+    /// The highest index that this node has applied in the window; empty until it has answered.
     OptionalLong applied = OptionalLong.empty();
 
     boolean hasCaughtUp;
@@ -184,8 +184,8 @@ final class Ledger {
     }
   }
 
-  /// Each poll is an attempt. It succeeds if the node has advanced, or has applied all committed
-  /// entries and the whole log of the leader.
+  /// Counts a poll as an attempt of its node to catch up. The attempt succeeds if the node has
+  /// advanced, or has applied all committed entries and the whole log of the leader.
   private void onPoll(long nanos, Entry.Polled poll) {
     Obligation catchUp = new Obligation(Kind.CATCH_UP, poll.node(), "");
     if (poll.status().isEmpty()) {
@@ -225,7 +225,7 @@ final class Ledger {
     return replicas.computeIfAbsent(node, _ -> new Replica());
   }
 
-  /// Each term with a leader is an attempt, which succeeds if the leader lasts.
+  /// Counts each term with a leader as an attempt, which succeeds if the leader lasts.
   private void onLeader(long nanos, long ledTerm) {
     Obligation leader = Obligation.of(Kind.LASTING_LEADER);
     if (nanos - electedNanos

@@ -135,7 +135,8 @@ public final class Liveness {
         : List.copyOf(violations.values());
   }
 
-  /// Reports at most one violation, because a cluster that is stuck fails at many obligations.
+  /// Judges one window. It reports at most one violation, because a cluster that is stuck fails at
+  /// many obligations.
   private void judge(Window window) {
     Ledger ledger = new Ledger(events, window, senders);
     feed(ledger, window.fromNanos(), window.toNanos());
@@ -249,8 +250,8 @@ public final class Liveness {
                 : "the faults had changed");
   }
 
-  /// A node that promises to answer every request owes each single answer. Clients don't show that
-  /// it is missing, because they time out.
+  /// Checks that a node that promises to answer every request has done so. The history does not
+  /// reveal a missing answer, because clients time out.
   private Optional<CheckResult> checkAnswers() {
     for (Timed<Entry.Unanswered> pending : events.all(Entry.Unanswered.class)) {
       Entry.Unanswered request = pending.entry();
@@ -279,8 +280,8 @@ public final class Liveness {
     return Optional.empty();
   }
 
-  /// A node owes its restart within its own timeout. Some become ready only once they reach a
-  /// majority.
+  /// Checks that each restarted node became ready within its start timeout. This is required only
+  /// with a healthy majority, because some servers are not ready until they reach one.
   private Optional<CheckResult> checkStarts() {
     for (Timed<Entry.StartTimedOut> timeout : events.all(Entry.StartTimedOut.class)) {
       String node = timeout.entry().node();

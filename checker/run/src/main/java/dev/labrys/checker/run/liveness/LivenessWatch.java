@@ -104,8 +104,8 @@ public final class LivenessWatch {
     return violated.isEmpty() && debts(nanos).findAny().isPresent();
   }
 
-  /// Returns whether a proven outage is in its second bound, in which it may prove to be a slow
-  /// recovery.
+  /// Returns whether a proven outage is still going on and has lasted for less than two bounds, so
+  /// that it may yet turn out to be a slow recovery.
   public boolean awaitsLateRecovery() {
     return violated
         .filter(debt ->
@@ -126,7 +126,8 @@ public final class LivenessWatch {
     return failing;
   }
 
-  /// Omits what has not been attempted for a bound, because waiting would not decide it.
+  /// Returns the open debts that are initial or began by `beforeNanos`. The latter are omitted
+  /// after a bound without an attempt, because waiting would not decide them.
   private Stream<Debt> debts(long beforeNanos) {
     return ledger.stream()
         .flatMap(current -> current.open().stream())

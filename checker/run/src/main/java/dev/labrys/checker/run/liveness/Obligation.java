@@ -35,7 +35,8 @@ public record Obligation(Kind kind, String node, String key) {
       this.property = property;
     }
 
-    /// Returns what a request attempts; empty for one that needs no replication, such as a poll.
+    /// Returns the kind of obligation that a request tests, or empty if the request needs no
+    /// replication, such as a poll.
     static Optional<Kind> of(Request request) {
       return request.isWrite()
           ? Optional.of(WRITE)

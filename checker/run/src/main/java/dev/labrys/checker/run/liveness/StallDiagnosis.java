@@ -7,7 +7,8 @@ import dev.labrys.history.record.Timed;
 import java.util.List;
 import java.util.Optional;
 
-/// Says from the statuses of the core where a cluster has stalled. No verdict depends on it.
+/// Describes where a cluster has stalled, from the statuses of its healthy members. No verdict
+/// depends on this diagnosis.
 final class StallDiagnosis {
   private record Report(String node, NodeStatus status) {}
 

@@ -24,8 +24,9 @@ final class Commits {
   /// The last committed index at the time of each pending request.
   private final Map<Long, Long> requests = new HashMap<>();
 
-  /// The last state in which each sole voter has committed entries before they were durable. That
-  /// takes effect with their sync, and is safe unless it acts on them earlier.
+  /// For each sole voter, the last state in which it committed entries that were not yet durable.
+  /// Such a commit takes effect when the entries are synced, and is safe unless the node acts on
+  /// them earlier.
   private final Map<NodeView, Event.State> unsyncedCommits = new HashMap<>();
 
   /// The last entry of its own term that was on a majority when a leader stepped down.
@@ -124,8 +125,9 @@ final class Commits {
     }
   }
 
-  /// A leader may decide a commit just before it steps down, and act on it only afterward. If it
-  /// leads again by then, it must have received the acknowledgments in the earlier term.
+  /// Returns whether `node` was entitled to commit `index` when it last stepped down. A leader may
+  /// decide a commit just before it steps down, and act on it only afterward. If it leads again by
+  /// then, it must have received the acknowledgments in the earlier term.
   private boolean couldCommitAsLeader(NodeView node, long index) {
     Position last = committable.get(node);
     return last != null
@@ -247,7 +249,8 @@ final class Commits {
     requireInLaterLeaders(node, entry, term);
   }
 
-  /// Claims no more than the events show.
+  /// Returns the words that introduce the replicas of an entry in a message. They claim no more
+  /// than the events show.
   private String describeReplicas() {
     if (features.contains(Feature.UNORDERED)) {
       return "known to be only on";

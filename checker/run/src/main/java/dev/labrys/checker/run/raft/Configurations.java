@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Checks that nodes use the configurations in their logs, and that leaders change them safely.
 final class Configurations {
-  /// Quorums are compared by enumeration.
+  /// The maximum number of nodes for which quorums are compared, which is done by enumeration.
   private static final int MAX_COMPARED_NODES = 12;
 
   private final Waivers waivers;
@@ -146,7 +146,8 @@ final class Configurations {
         : OptionalLong.empty();
   }
 
-  /// Only the majorities of consecutive configurations are sure to overlap.
+  /// Checks that a leader was not elected under a configuration that is two or more committed
+  /// changes old. Only the majorities of consecutive configurations are sure to overlap.
   private void requireRecent(NodeView leader, Position used) {
     Position last = latest(leader, committed.prefixOf(leader.log, leader.log.lastIndex()));
     if (latest(leader, last.index() - 1).index() > used.index()
@@ -216,7 +217,8 @@ final class Configurations {
     }
   }
 
-  /// Until a leader commits an entry of its term, a node that holds an earlier leader's uncommitted
+  /// Returns whether a configuration that `leader` does not know may still be in use. Until a
+  /// leader commits an entry of its term, a node that holds an earlier leader's uncommitted
   /// configuration can still be elected under it.
   private boolean mayHaveRivals(NodeView leader) {
     return features.contains(Feature.CONFIG_AT_APPEND)
@@ -225,7 +227,8 @@ final class Configurations {
             != leader.state.term();
   }
 
-  /// See Ongaro, "bug in single-server membership changes", raft-dev, 2015.
+  /// Checks that the majorities of a new configuration overlap those of any change that an earlier
+  /// leader may have begun. See Ongaro, "bug in single-server membership changes", raft-dev, 2015.
   private void requireOverlapWithRivals(NodeView leader, Position stable, Position next) {
     successors(members(stable))
         .filter(rival -> mayDisagree(rival, members(next)))

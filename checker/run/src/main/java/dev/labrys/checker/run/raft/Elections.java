@@ -143,7 +143,7 @@ final class Elections {
     }
   }
 
-  /// A second vote for the node that already leads the term does no harm.
+  /// Returns whether `node` was elected in `term`. A second vote for such a node does no harm.
   private boolean isLeader(int node, long term) {
     NodeView leader = leaders.get(term);
     return leader != null && leader.number() == node;
@@ -209,7 +209,8 @@ final class Elections {
     }
   }
 
-  /// Entries that are not durable have not been acknowledged, so a voter may ignore them.
+  /// Returns the end of the log that a voter must compare with a candidate's. Entries that are not
+  /// durable have not been acknowledged, so a voter may ignore them.
   private Position logEnd(NodeView voter) {
     return voter.log.at(
         features.contains(Feature.DURABLE) ? voter.durableIndex : voter.log.lastIndex());
@@ -307,8 +308,9 @@ final class Elections {
     votes.put(ballot, earlier == self ? candidate : earlier);
   }
 
-  /// If only messages show votes, a vote request does not bind its sender until it is elected. It
-  /// may forget the term, or vote for another node and then need a majority without its own vote.
+  /// Returns whether a candidate may abandon its vote for itself. If only messages show votes, a
+  /// vote request does not bind its sender until it is elected. It may forget the term, or vote for
+  /// another node and then need a majority without its own vote.
   private boolean mayGiveUp(NodeView candidate, long term) {
     return candidate.state.vote() == Event.State.UNKNOWN_VOTE
         && !isLeader(candidate.number(), term);

@@ -20,7 +20,8 @@ final class Logs {
   private final Elections elections;
   private final CommittedLog committed;
 
-  /// Log Matching by induction: every copy of an entry has the same content and predecessor.
+  /// The first report of each entry. Every copy must have the same content and predecessor, from
+  /// which Log Matching follows by induction.
   private final Map<Position, Origin> origins = new HashMap<>();
 
   private final Map<NodeView, Obligations> obligations = new HashMap<>();
@@ -52,35 +53,36 @@ final class Logs {
 
   /// What a node must keep, and what it did in the current step.
   private static final class Obligations {
-    /// The last entry that it acknowledged, and the term in which it did.
+    /// The last entry that the node acknowledged, and the term in which it did so.
     private Position acknowledged = Position.ZERO;
 
     private long acknowledgedInTerm;
 
-    /// Its log before the last restart, and the end of the stored prefix.
+    /// The node's log before the last restart, and the end of the stored prefix.
     private LogView logAtCrash = new LogView();
 
     private long storedAtCrash;
 
-    /// The prefix of its log that it has acknowledged in any term.
+    /// The prefix of its log that the node has acknowledged in any term.
     private long acknowledgedIndex;
 
-    /// The committed prefix that it must have after a restart.
+    /// The committed prefix that the node must have after a restart.
     private long requiredAtRestart;
 
-    /// The committed prefix that it had before it removed entries in this step.
+    /// The committed prefix that the node had before it removed entries in this step.
     private long committedBeforeRemoval;
 
-    /// The first entry that it removed in this step as a leader, and the term that it led.
+    /// The first entry that the node removed in this step as a leader, and the term that it led.
     private @Nullable Position removedAsLeader;
 
     private long ledTerm;
     private @Nullable Position created;
 
-    /// The last entry of the latest snapshot that it has received.
+    /// The last entry of the latest snapshot that the node has received.
     private Position offeredSnapshot = Position.ZERO;
 
-    /// For each entry that it has removed since it started, the prefix that it has kept ever since.
+    /// For each entry that the node has removed since it started, the prefix that it has kept ever
+    /// since.
     private final Map<Position, Long> keptBefore = new HashMap<>();
   }
 
@@ -373,7 +375,8 @@ final class Logs {
     nodeObligations.committedBeforeRemoval = 0;
   }
 
-  /// A node with threads may report its first entry as a leader some steps before its role.
+  /// Returns whether a candidate that has created an entry may already have won its election. A
+  /// node with threads may report its first entry as a leader some steps before its role.
   private boolean mayHaveWon(NodeView node, @Nullable Position created) {
     return created != null
         && node.state.role() == Event.Role.CANDIDATE

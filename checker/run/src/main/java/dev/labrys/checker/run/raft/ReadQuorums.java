@@ -24,7 +24,8 @@ final class ReadQuorums {
   /// The arrival time of each pending request.
   private final Map<Long, Long> arrivals = new HashMap<>();
 
-  /// By receiver and sender, the latest message that was not of a later term than the receiver's.
+  /// For each receiver and sender, the number of the latest message whose term was not later than
+  /// the receiver's.
   private final long[][] heard;
 
   private long messages;
@@ -61,7 +62,8 @@ final class ReadQuorums {
     }
   }
 
-  /// Must follow each change of a node's role, term or voters.
+  /// Updates the tenure of a node. This must be called after each change of its role, term or
+  /// voters.
   void changed(NodeView node) {
     Tenure tenure = current.get(node);
     if (tenure != null) {
@@ -120,8 +122,9 @@ final class ReadQuorums {
             Stream.of(node, last.leader).distinct().toArray(NodeView[]::new)));
   }
 
-  /// Half of an even number of voters is enough, because the rest can't elect a leader. In a joint
-  /// configuration, the others may already use either set alone.
+  /// Returns whether enough voters have confirmed a leader since a read arrived. Half of an even
+  /// number of voters is enough, because the rest can't elect a leader. In a joint configuration,
+  /// the others may already use either set alone.
   private boolean rulesOutSuccessor(Tenure tenure, long arrival) {
     return Stream.of(tenure.members.voters(), tenure.members.outgoing())
         .allMatch(voters ->

@@ -126,7 +126,8 @@ public final class StatusCheck {
     earlier.wasDown = false;
   }
 
-  /// Only a status that is behind the last one can need a restart as its explanation.
+  /// Returns whether the term or the commit index has decreased. Only such a status can need a
+  /// restart as its explanation.
   private static boolean isBehind(NodeStatus status, NodeStatus last) {
     return status.term() < last.term() || status.log().committed() < last.log().committed();
   }

@@ -28,7 +28,7 @@ public record Waivers(Set<Invariant> invariants) {
 
   /// Parses names such as `own-term-commitment`.
   ///
-  /// @throws IllegalArgumentException if one is not that of an optional invariant
+  /// @throws IllegalArgumentException if a name does not denote an optional invariant
   public static Waivers parse(List<String> names) {
     List<String> known =
         OPTIONAL.stream()
@@ -46,7 +46,7 @@ public record Waivers(Set<Invariant> invariants) {
     return new Waivers(invariants);
   }
 
-  /// Returns those of a run.
+  /// Returns the waivers that are recorded for a run.
   public static Waivers of(RunEvents events) {
     return parse(
         events.entries(Entry.InvariantWaived.class).stream()
@@ -54,7 +54,7 @@ public record Waivers(Set<Invariant> invariants) {
             .toList());
   }
 
-  /// Returns a sentence about each, for reports.
+  /// Returns a sentence about each waived invariant, for reports.
   public List<String> describe() {
     return invariants.stream()
         .map(each ->

@@ -22,7 +22,8 @@ public record BuildCache(Path root) {
   private static final String LOCK = ".lock";
   private static final String COMPLETE = ".complete";
 
-  /// A file lock belongs to the whole process, so threads need their own.
+  /// The locks that exclude other threads. A file lock can't do that, because it belongs to the
+  /// whole process.
   private static final Map<Path, Lock> THREAD_LOCKS = new ConcurrentHashMap<>();
 
   /// Works in a folder that no other process is changing.
@@ -94,7 +95,8 @@ public record BuildCache(Path root) {
         && folder.toFile().lastModified() < Instant.now().minus(MAX_UNUSED).toEpochMilli();
   }
 
-  /// Lock files are never deleted, because another process may be waiting for them.
+  /// Opens the lock file of a folder. Lock files are never deleted, because another process may be
+  /// waiting for them.
   private static FileChannel openLock(Path folder) throws IOException {
     return FileChannel.open(
         Path.of(folder + LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
