@@ -4,9 +4,17 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -14,7 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// Nodes must know all ports before they start and keep them across restarts. Ports are therefore
 /// chosen outside the ephemeral range, where an outgoing connection could take the port of a
-/// stopped node. This process does not reuse a port while others are available. Another process may
+/// stopped node. This process does not reuse a port while others are available. The user's other
+/// Labrys processes avoid it too, because it is locked in a shared file. Any other program may
 /// still take it, in which case the node fails to start.
 public final class FreePorts {
 
@@ -26,6 +35,14 @@ public final class FreePorts {
 
   /// The ports allocated so far. Their nodes may not be listening yet.
   private static final Set<Integer> ALLOCATED = ConcurrentHashMap.newKeySet();
+
+  /// The number of ports that stay reserved, which is more than any runs use at the same time.
+  private static final int MAX_RESERVATIONS = 2_000;
+
+  private static final Deque<FileLock> RESERVATIONS = new ArrayDeque<>();
+
+  /// The file in which byte N is locked to reserve port N. It is open until the process exits.
+  private static final Optional<FileChannel> LOCKS = openLocks();
 
   private FreePorts() {}
 
@@ -55,13 +72,43 @@ public final class FreePorts {
   }
 
   private static void tryBind(int port, List<ServerSocket> bound) throws IOException {
-    if (!ALLOCATED.add(port)) {
+    if (!ALLOCATED.add(port) || !reserve(port)) {
       return;
     }
     try {
       bound.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
     } catch (BindException e) {
       // Try the next one.
+    }
+  }
+
+  private static synchronized boolean reserve(int port) {
+    if (LOCKS.isEmpty()) {
+      return true;
+    }
+    try {
+      if (RESERVATIONS.size() == MAX_RESERVATIONS) {
+        RESERVATIONS.remove().release();
+      }
+      FileLock lock = LOCKS.get().tryLock(port, 1, false);
+      return lock != null && RESERVATIONS.add(lock);
+    } catch (OverlappingFileLockException _) {
+      return false;
+    } catch (IOException _) {
+      // Some file systems have no locks.
+      return true;
+    }
+  }
+
+  private static Optional<FileChannel> openLocks() {
+    try {
+      return Optional.of(
+          FileChannel.open(
+              Files.createDirectories(UserCache.folder()).resolve("ports.lock"),
+              StandardOpenOption.CREATE,
+              StandardOpenOption.WRITE));
+    } catch (IOException _) {
+      return Optional.empty();
     }
   }
 }
