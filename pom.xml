@@ -99,6 +99,12 @@
       </dependency>
       <dependency>
         <groupId>dev.labrys</groupId>
+        <artifactId>labrys-report</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
         <artifactId>labrys-sdk</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -37,7 +37,7 @@ END
 }
 
 run_job hunt.yaml labrys-hunt
-./cluster.sh in sh -c "grep 'NOTHING FOUND in 200 runs' $results/hunts/labrys-hunt/*/summary.md"
+./cluster.sh in sh -c "grep '^VALID, no findings in 200 runs' $results/hunts/labrys-hunt/*/summary.md"
 echo "PASS: two shards of a hunt ran as a Job and were merged"
 
 run_job nightly.yaml labrys

@@ -6,6 +6,8 @@
 # Starts the cluster of cluster.sh and removes it afterwards, unless it is already up.
 # LABRYS is the command to test, and ROUNDS the number of times that the runner is killed (default: 10).
 set -euo pipefail
+# The tests look for the results of single checks.
+export LABRYS_VERBOSE=1
 here=$(dirname "$(readlink -f "$0")")
 export LABRYS=${LABRYS:-$here/../../labrys}
 readonly heal_timeout=30
@@ -161,7 +163,7 @@ test_stale_reads() {
   cluster_file stale '' 'set: {reads: local}'
   echo '2s..15s isolate:target=etcd-0' >stale.txt
   labrys 1 stale.log run stale.yaml --faults stale.txt --time 25s --workload register
-  expect stale.log 'invalid +linearizable'
+  expect stale.log '^INVALID'
 }
 
 test_replacement() {

@@ -38,6 +38,33 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <!-- The tests of other modules inspect their pages in a browser. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/Browser.class</include>
+                <include>**/DiagramInspector.class</include>
+                <include>**/Json.class</include>
+                <include>**/Json$*.class</include>
+              </includes>
+              <!-- Maven resolves this jar even if tests are skipped. -->
+              <skip>false</skip>
+              <skipIfEmpty>false</skipIfEmpty>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
   <profiles>
     <profile>
       <id>tests</id>

@@ -1,4 +1,4 @@
-# Describes a system for Labrys. Test it with: labrys run @NAME@/@NAME@.yaml --nodes 3
+# Describes a system for Labrys. Try it with: labrys run @NAME@/@NAME@.yaml --nodes 3 --faults kill,pause
 # docs/reference/system-file.md in Labrys describes all fields.
 name: @NAME@
 
@@ -12,8 +12,8 @@ election-timeout: 500ms
 # Set to true once your nodes support the 'status' request, so that hunts can target elections.
 status: false
 
-# The default faults. Partitions and latency have no effect until your nodes communicate, so kills
-# are made frequent enough to occur in every run.
+# The default faults. Partitions and latency have no effect until your nodes communicate, so a run
+# with them is inconclusive until then.
 faults: "partition,latency,pause,kill:interval=1s..2s,duration=1s..2s"
 
 # Settings with their defaults. 'labrys run --set data-after-a-crash=lost' overrides one.

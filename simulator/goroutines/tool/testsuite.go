@@ -213,7 +213,7 @@ func printVerdict(sum tally, total int, elapsed time.Duration) int {
 	case sum.counts[aborted] > 0 || sum.runs() < total:
 		verdict, code = "INCONCLUSIVE", exitInconclusive
 	case sum.counts[passed] == 0:
-		verdict, code = "VACUOUS", exitVacuous
+		verdict, code = "INCONCLUSIVE", exitVacuous
 	}
 	fmt.Printf("\n%s  %d of %s passed, in %.1f s (%.1f s of CPU time)\n",
 		verdict, sum.counts[passed], count(sum.runs(), "run"), elapsed.Seconds(), sum.cpuTime.Seconds())

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 final class CounterTest {
-  /// With a plain `long`, increments are lost, and the failure message shows which ones.
+  /// With a plain `long`, increments are lost, and the failure shows a read that proves it.
   private final AtomicLong counter = new AtomicLong();
 
   @Test

@@ -16,4 +16,14 @@ public enum Status {
   public Status worse(Status other) {
     return compareTo(other) >= 0 ? this : other;
   }
+
+  /// Returns the word for this verdict in the terminal and on pages. People get one of three words
+  /// and a reason; exit codes and JSON also tell the causes of an inconclusive verdict apart.
+  public String word() {
+    return switch (this) {
+      case VALID -> "valid";
+      case INVALID -> "invalid";
+      case VACUOUS, UNKNOWN, INCONCLUSIVE -> "inconclusive";
+    };
+  }
 }

@@ -12,10 +12,15 @@ public final class NameSuggestions {
 
   /// Returns the error message for a `name` that is not among `names`.
   public static String unknownName(String kind, String name, Collection<String> names) {
-    List<String> similar = names.stream().filter(known -> isSimilar(name, known)).toList();
+    List<String> similar = similar(name, names);
     String hint = similar.isEmpty() ? "" : "; did you mean " + String.join(" or ", similar) + "?";
     return "unknown %s \"%s\"%s Valid names: %s"
         .formatted(kind, name, hint.isEmpty() ? "." : hint, String.join(", ", names));
+  }
+
+  /// Returns those of `names` for which `name` may be a mistake.
+  public static List<String> similar(String name, Collection<String> names) {
+    return names.stream().filter(known -> isSimilar(name, known)).toList();
   }
 
   private static boolean isSimilar(String name, String known) {

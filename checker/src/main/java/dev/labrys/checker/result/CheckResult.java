@@ -45,9 +45,7 @@ public sealed interface CheckResult {
 
   /// Returns the word with which reports show the status.
   default String label() {
-    return (qualifier() == Qualifier.UNCHECKED ? qualifier() : status())
-        .name()
-        .toLowerCase(Locale.ROOT);
+    return qualifier() == Qualifier.UNCHECKED ? "unchecked" : status().word();
   }
 
   /// What is known about a result, beyond its status.
@@ -83,8 +81,15 @@ public sealed interface CheckResult {
 
   /// A verdict with a certificate or counterexample that the page can show. The checked history may
   /// be a subset of the run's, or have different keys; its operations keep their indices.
-  record Checked(CheckedHistory checkedHistory, Optional<Violation> violation)
+  ///
+  /// @param lostWrite the write that the violation names, which the counterexample may not contain
+  record Checked(
+      CheckedHistory checkedHistory, Optional<Violation> violation, Optional<Operation> lostWrite)
       implements CheckResult {
+    public Checked(CheckedHistory checkedHistory, Optional<Violation> violation) {
+      this(checkedHistory, violation, Optional.empty());
+    }
+
     public Checked {
       if (violation.isPresent() != checkedHistory.verdict() instanceof Verdict.Invalid) {
         throw new IllegalArgumentException(
@@ -100,7 +105,7 @@ public sealed interface CheckResult {
             "%s in %s, each with a verified linearization"
                 .formatted(
                     count(valid.effort().operations(), "operation"),
-                    count(valid.effort().partitions(), "partition"));
+                    count(valid.effort().partitions(), "independent part"));
         case Verdict.Invalid invalid -> violation.orElseThrow().describe();
         case Verdict.Undecided undecided -> undecided.reason();
       };

@@ -42,6 +42,8 @@ public final class Campaign {
 
   private Tally tally;
   private int consecutiveFailures;
+  private boolean wantsSample;
+  private Optional<Experiment> sample = Optional.empty();
 
   /// Receives each new finding when it is first found.
   @FunctionalInterface
@@ -81,14 +83,25 @@ public final class Campaign {
     return tally();
   }
 
+  /// Makes this campaign keep its first valid run, which is otherwise deleted like all others.
+  public synchronized void keepSample() {
+    wantsSample = true;
+  }
+
+  synchronized Optional<Experiment> sample() {
+    return sample;
+  }
+
   public synchronized Tally tally() {
     return tally;
   }
 
   /// Returns the results so far, for a [Monitor].
   public synchronized String status() {
-    return "%s, findings: %d"
-        .formatted(CheckResult.count(tally.runs(), "run"), tally.found().size());
+    return "%s finished, %s"
+        .formatted(
+            CheckResult.count(tally.runs(), "run"),
+            CheckResult.count(tally.found().size(), "finding"));
   }
 
   /// Returns whether so many runs have failed to execute that further ones are pointless.
@@ -203,7 +216,10 @@ public final class Campaign {
 
   /// Keeps a run if it is one of the first with its result.
   private void remember(Experiment experiment, Tally result) {
-    boolean needsFolder = false;
+    boolean needsFolder = wantsSample && sample.isEmpty() && result.runs(RunOutcome.VALID) > 0;
+    if (needsFolder) {
+      sample = Optional.of(experiment);
+    }
     for (Finding finding : result.findings()) {
       List<Experiment> first = examples.computeIfAbsent(finding.key(), _ -> new ArrayList<>());
       needsFolder |= first.size() < MAX_FOLDERS;

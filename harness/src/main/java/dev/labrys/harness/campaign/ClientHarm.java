@@ -2,6 +2,8 @@ package dev.labrys.harness.campaign;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.audit.AuditCheck;
+import dev.labrys.checker.run.liveness.Liveness;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.SimulatedRun;
 import dev.labrys.harness.experiment.spec.Experiment;
@@ -16,7 +18,7 @@ import java.util.List;
 final class ClientHarm {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String UNKNOWN =
-      "Whether clients would be harmed in this run is unknown: some checks have no verdict.";
+      "Whether clients would be harmed in this run is unknown: some checks are inconclusive.";
 
   private ClientHarm() {}
 
@@ -63,7 +65,9 @@ final class ClientHarm {
     boolean isChecked =
         !runResult.record().events().entries(Entry.Audited.class).isEmpty()
             && runResult.checkResults().stream().noneMatch(ClientHarm::mayHideHarm);
-    return isChecked ? scope + ", clients see no violation." : UNKNOWN;
+    return isChecked
+        ? scope + ", clients see no violation, but with other timing they may."
+        : UNKNOWN;
   }
 
   /// Returns whether a check result leaves open that clients were harmed. Most vacuous results do
@@ -72,7 +76,7 @@ final class ClientHarm {
   private static boolean mayHideHarm(CheckResult result) {
     return switch (result.status()) {
       case VALID, INVALID -> false;
-      case VACUOUS -> List.of("recovery", "audit").contains(result.checker());
+      case VACUOUS -> List.of(Liveness.CHECKER, AuditCheck.CHECKER).contains(result.checker());
       case UNKNOWN, INCONCLUSIVE -> true;
     };
   }

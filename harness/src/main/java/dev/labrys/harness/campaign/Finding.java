@@ -7,8 +7,7 @@ import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.experiment.spec.KnownFindings;
 import dev.labrys.harness.experiment.story.SourceLines;
 import dev.labrys.harness.report.Story;
-import dev.labrys.history.record.FaultEffect;
-import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.simulator.api.SimulatedSystem;
 import java.util.Comparator;
@@ -46,7 +45,7 @@ public record Finding(
   /// @param known the entry that accepts them; empty if they are new
   /// @param reports the bug reports whose symptoms they have, which do not accept them
   /// @param cause the name of the bug that is proven to have caused them
-  /// @param fileSystem the file system of simulated servers, if a fault has cut the power
+  /// @param fileSystem the file system of simulated servers, if a power loss has undone a change
   public record Labels(
       Optional<KnownFinding> known,
       List<String> reports,
@@ -88,14 +87,12 @@ public record Finding(
             : triage.attribute(violation, experiment, events);
     Optional<String> cause = attribution.cause();
     // A missing sync has many symptoms, and would hide other causes of them.
-    boolean cutsPower =
-        events.faults().stream()
-            .anyMatch(fault ->
-                fault.has(FaultEffect.LOSES_UNSYNCED_DATA)
-                    && fault.overlaps(0, violation.timeNanos()));
+    boolean hasLostChanges =
+        events.all(Entry.ChangesLost.class).stream()
+            .anyMatch(loss -> loss.nanos() <= violation.timeNanos());
     Optional<String> fileSystem =
         Optional.ofNullable(circumstances.settings().get(SimulatedSystem.FILE_SYSTEM_SETTING))
-            .filter(_ -> cutsPower && events.setup().has(Guarantee.EXACT_RECORD));
+            .filter(_ -> hasLostChanges);
     return new Finding(
         cause.map(accepted::idOfCause).orElse(accepted.id(violation)),
         new Labels(
@@ -128,7 +125,7 @@ public record Finding(
   public String title() {
     String detail = violation.place().isEmpty() ? violation.property() : violation.place();
     return violation.title()
-        + (detail.equals(violation.title()) || labels.cause().isPresent()
+        + (violation.title().contains(detail) || labels.cause().isPresent()
             ? ""
             : " (" + detail + ")")
         + labels.fileSystem().map(name -> " with power loss on " + name).orElse("")
@@ -146,6 +143,18 @@ public record Finding(
   /// Returns the names of the directories of the saved runs.
   public List<String> directories() {
     return saved.map(Saved::directories).orElse(List.of());
+  }
+
+  Finding acceptedBy(KnownFinding entry) {
+    return new Finding(
+        id,
+        new Labels(Optional.of(entry), labels.reports(), labels.cause(), labels.fileSystem()),
+        violation,
+        runs,
+        firstRun,
+        groups,
+        circumstances,
+        saved);
   }
 
   public Finding with(Saved run) {

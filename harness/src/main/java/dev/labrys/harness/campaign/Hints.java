@@ -51,9 +51,9 @@ public final class Hints implements AutoCloseable {
 
   /// The hints for one violation.
   ///
-  /// @param notes the sentences for the story
+  /// @param hints a sentence for each function, the most likely first
   /// @param outlier another run with the same symptom, in which very different code ran
-  public record Result(List<String> notes, Optional<Experiment> outlier) {}
+  public record Result(List<String> hints, Optional<Experiment> outlier) {}
 
   /// @param baseline runs of which most are expected to pass
   public Hints(Drivers drivers, Stream<PlannedRun> baseline) {
@@ -96,11 +96,11 @@ public final class Hints implements AutoCloseable {
             (rarity(block) + rarity(block.inAnyContext()))
                 * recency
                 * similar.stream().filter(each -> each.contains(block)).count()));
-    List<String> notes = new ArrayList<>(describe(scores));
+    List<String> hints = new ArrayList<>(describe(scores));
     if (failing.cluster().settings().has(Fixes.SETTING)) {
-      notes.add("  (Line numbers are those after the patches for known bugs.)");
+      hints.add("These line numbers are those after the patches for known bugs.");
     }
-    return new Result(notes, outlier);
+    return new Result(hints, outlier);
   }
 
   private void extendBaseline(Deadline deadline) throws IOException {
@@ -177,21 +177,25 @@ public final class Hints implements AutoCloseable {
             .map(Map.Entry::getKey)
             .filter(block -> functions.add(block.function()))
             .limit(MAX_FUNCTIONS)
-            .map(block ->
-                "  %s (%s) ran in %d, and in %d on a node in the same state"
-                    .formatted(
-                        block.function(),
-                        block.position(),
-                        passing.getOrDefault(block.inAnyContext(), 0),
-                        passing.getOrDefault(block, 0)))
+            .map(this::describe)
             .toList();
-    String heading =
-        lines.isEmpty()
-            ? "No hint where to look: all code that ran shortly before the violation also ran in all %d passing runs."
-                .formatted(passes)
-            : "Where to look (a hint): of the code that ran shortly before the violation, this is the rarest in %d passing runs."
-                .formatted(passes);
-    return Stream.concat(Stream.of(heading), lines.stream()).toList();
+    return lines.isEmpty()
+        ? List.of(
+            "All code that ran shortly before the violation also ran in all %d valid runs."
+                .formatted(passes))
+        : lines;
+  }
+
+  private String describe(Block block) {
+    int anywhere = passing.getOrDefault(block.inAnyContext(), 0);
+    int alike = passing.getOrDefault(block, 0);
+    return "%s (%s) ran shortly before the violation. %s ran in %d of %d valid runs."
+        .formatted(
+            block.function(),
+            block.position(),
+            alike < anywhere ? "On a node in such a state, it" : "It",
+            alike,
+            passes);
   }
 
   @Override

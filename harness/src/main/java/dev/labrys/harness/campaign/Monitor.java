@@ -1,6 +1,5 @@
 package dev.labrys.harness.campaign;
 
-import dev.labrys.harness.experiment.store.RunFolder;
 import java.io.Closeable;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -13,7 +12,7 @@ public interface Monitor {
   default void log(String message) {}
 
   /// Shows a new finding, as soon as it is saved.
-  default void found(Finding finding, Optional<RunFolder> run) {}
+  default void found(Finding finding, Optional<Reproduction> run) {}
 
   /// Keeps showing the current `status`, until the result is closed.
   default Closeable show(Supplier<String> status) {

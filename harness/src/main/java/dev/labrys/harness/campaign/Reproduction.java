@@ -1,6 +1,7 @@
 package dev.labrys.harness.campaign;
 
 import dev.labrys.checker.result.Violation;
+import dev.labrys.harness.experiment.RunReporter;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.JsonFiles;
 import dev.labrys.harness.experiment.store.Replay;
@@ -59,17 +60,19 @@ public record Reproduction(
         story.map(Story::violation).flatMap(lines::origin));
   }
 
-  /// Adds notes to the story, also in its file.
-  Reproduction withNotes(List<String> notes) throws IOException {
-    Files.writeString(
+  /// Adds hints to the story, and to its file and its page.
+  Reproduction withHints(List<String> hints) throws IOException {
+    Files.write(
         folder.path().resolve(STORY_FILE),
-        "\n" + String.join("\n", notes) + "\n",
+        hints.stream().map(hint -> "Hint: " + hint).toList(),
         StandardOpenOption.APPEND);
-    return new Reproduction(experiment, folder, story.withNotes(notes), source);
+    JsonFiles.write(folder.hints(), new RunFolder.Hints(story.violation().id(), hints));
+    RunReporter.check(folder);
+    return new Reproduction(experiment, folder, story.withHints(hints), source);
   }
 
   /// Returns the commands that repeat this run.
   public Replay replay() {
-    return new Replay(experiment, folder, true);
+    return new Replay(experiment, folder);
   }
 }

@@ -2,7 +2,6 @@ package dev.labrys.harness.campaign;
 
 import dev.labrys.checker.Status;
 import java.util.List;
-import java.util.Locale;
 
 /// What one run means for its campaign: its verdict, unless all its violations are known.
 public enum RunOutcome {
@@ -37,6 +36,6 @@ public enum RunOutcome {
 
   /// Returns the words that follow a number of runs.
   public String label() {
-    return this == KNOWN ? "with known findings" : name().toLowerCase(Locale.ROOT);
+    return this == KNOWN ? "with known findings" : status.word();
   }
 }

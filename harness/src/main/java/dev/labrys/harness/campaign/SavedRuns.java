@@ -8,9 +8,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -24,6 +27,8 @@ public final class SavedRuns {
   private final Monitor monitor;
   private final Map<Finding.Key, Original> originals = new ConcurrentHashMap<>();
   private final Map<Finding.Key, Reproduction> shrunk = new ConcurrentHashMap<>();
+  private final Set<Experiment> sampled = new HashSet<>();
+  private Optional<String> sample = Optional.empty();
 
   /// @param time how long it took to save the run
   private record Original(Reproduction run, Duration time) {}
@@ -56,7 +61,7 @@ public final class SavedRuns {
               finding.key(), new Original(run, Duration.ofNanos(System.nanoTime() - start)));
           attach(finding);
         });
-    monitor.found(finding, runs(finding).stream().map(Reproduction::folder).findFirst());
+    monitor.found(finding, runs(finding).stream().findFirst());
   }
 
   private boolean repeats(Experiment experiment, Finding finding, Deadline deadline)
@@ -117,23 +122,26 @@ public final class SavedRuns {
           Hints.Result result =
               hints.of(
                   run.experiment(), finding.violation().id(), campaign.examples(finding), deadline);
-          List<String> notes = new ArrayList<>(result.notes());
-          if (result.outlier().isPresent()) {
+          List<String> notes = new ArrayList<>(result.hints());
+          if (result
+              .outlier()
+              .filter(other -> !other.equals(runs.getFirst().experiment()))
+              .isPresent()) {
             attempt(
                 "no second story",
                 () -> {
                   Reproduction second =
                       Reproduction.write(executor, result.outlier().get(), finding.violation());
-                  second.withNotes(
+                  second.withHints(
                       hints
                           .of(second.experiment(), finding.violation().id(), List.of(), deadline)
-                          .notes());
+                          .hints());
                   notes.add(
                       "Another run has this symptom, but ran other code, and may have another cause. Its story is in %s."
                           .formatted(second.folder().name()));
                 });
           }
-          Reproduction hinted = run.withNotes(notes);
+          Reproduction hinted = run.withHints(notes);
           if (shrunk.replace(finding.key(), hinted) == null) {
             originals.computeIfPresent(
                 finding.key(), (_, original) -> new Original(hinted, original.time()));
@@ -169,6 +177,31 @@ public final class SavedRuns {
       }
     }
     return campaign.tally();
+  }
+
+  /// Saves a run with the expected result, or else any with a finding, and returns its name.
+  public synchronized Optional<String> saveSample(Goal goal) {
+    Optional<Experiment> run =
+        campaign
+            .sample()
+            .or(() ->
+                campaign.tally().findings().stream()
+                    .filter(
+                        finding -> !goal.expectsViolation() || goal.isExpected(finding.violation()))
+                    .sorted(Comparator.comparing(finding -> !finding.isNew()))
+                    .flatMap(finding -> campaign.examples(finding).stream())
+                    .findFirst());
+    if (run.isPresent() && sampled.add(run.get())) {
+      attempt(
+          "not saved",
+          () -> {
+            // A simulated run is repeated to save it, so it must have the same result again.
+            if (!executor.has(Guarantee.REPEATABLE) || executor.isDeterministic()) {
+              sample = Optional.of(executor.folder(run.get()).name());
+            }
+          });
+    }
+    return sample;
   }
 
   private List<Reproduction> runs(Finding finding) {

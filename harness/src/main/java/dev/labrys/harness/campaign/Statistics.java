@@ -9,6 +9,7 @@ import dev.labrys.checker.run.liveness.Trend;
 import dev.labrys.checker.run.liveness.Window;
 import dev.labrys.harness.experiment.RunReporter;
 import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
@@ -38,34 +39,50 @@ public record Statistics(
     CrashPointCoverage crashPoints,
     long loadNanos,
     long judgedNanos,
-    List<Trend> trends) {
+    List<Trend> trends,
+    Performance performance) {
   public static final Statistics NONE =
-      new Statistics(List.of(), 0, 0, 0, Coverage.NONE, CrashPointCoverage.NONE, 0, 0, List.of());
+      new Statistics(
+          List.of(),
+          0,
+          0,
+          0,
+          Coverage.NONE,
+          CrashPointCoverage.NONE,
+          0,
+          0,
+          List.of(),
+          Performance.NONE);
 
-  static Statistics of(RunResult result) {
+  static Statistics of(Experiment experiment, RunResult result) {
     RunEvents events = result.record().events();
     boolean isValid = result.conclusion().status() == Status.VALID;
     boolean isPartlyAudited =
         isValid
             && !result.record().setup().has(Guarantee.VIRTUAL_TIME)
             && !AuditCheck.coversAllReplicas(result.record());
+    long recoveryNanos =
+        RunReporter.availability(result.record()).recoveries().stream()
+            .mapToLong(RunReport.Recovery::nanos)
+            .filter(nanos -> nanos != RunReport.NEVER)
+            .max()
+            .orElse(0);
     return new Statistics(
         result.record().events().entries(Entry.Configured.class).stream()
             .map(Entry.Configured::version)
             .filter(version -> !version.isEmpty())
             .toList(),
         result.history().size(),
-        RunReporter.availability(result.record()).recoveries().stream()
-            .mapToLong(RunReport.Recovery::nanos)
-            .filter(nanos -> nanos != RunReport.NEVER)
-            .max()
-            .orElse(0),
+        recoveryNanos,
         isPartlyAudited ? 1 : 0,
         result.coverage(),
         CrashPointCoverage.of(events),
         isValid ? events.loadEndNanos() : 0,
         isValid ? new Health(events).judgedWindows().stream().mapToLong(Window::nanos).sum() : 0,
-        Trend.of(result.record()));
+        Trend.of(result.record()),
+        isValid
+            ? Performance.of(experiment.load(), result.record(), recoveryNanos)
+            : Performance.NONE);
   }
 
   Statistics plus(Statistics other) {
@@ -86,6 +103,7 @@ public record Statistics(
                         trend -> trend,
                         BinaryOperator.minBy(Comparator.comparing(Trend::remark)),
                         TreeMap::new))
-                .values()));
+                .values()),
+        performance.plus(other.performance));
   }
 }

@@ -8,6 +8,7 @@ import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.history.record.RunEvents;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -92,7 +93,13 @@ public record Tally(
                 run,
                 Optional.empty()));
     Tally tally =
-        of(run, outcome, result.evidence(experiment), findings, undecided, Statistics.of(result));
+        of(
+            run,
+            outcome,
+            result.evidence(experiment),
+            findings,
+            undecided,
+            Statistics.of(experiment, result));
     return result
         .adapterFailure()
         .map(failure -> tally.withProblem(run + ": " + failure))
@@ -153,6 +160,34 @@ public record Tally(
         counts, evidence.expecting(invariant), findings, undecided, problems, statistics);
   }
 
+  /// Returns these results as they would have been, had `known` accepted their findings by ID.
+  public Tally accepting(List<KnownFinding> known) {
+    List<Finding> accepted =
+        findings.stream()
+            .map(finding ->
+                known.stream()
+                    .filter(entry ->
+                        entry.finding().equals(finding.id())
+                            && entry.appliesIn(finding.circumstances()))
+                    .findFirst()
+                    .map(finding::acceptedBy)
+                    .orElse(finding))
+            .toList();
+    RunOutcome failed = RunOutcome.of(Status.INVALID, accepted);
+    return new Tally(
+        counts.stream()
+            .map(count ->
+                count.outcome() == RunOutcome.INVALID
+                    ? new Count(count.group(), count.isProbe(), failed, count.runs())
+                    : count)
+            .toList(),
+        evidence,
+        accepted,
+        undecided,
+        problems,
+        statistics);
+  }
+
   public Tally withProblem(String problem) {
     return plus(
         new Tally(
@@ -198,15 +233,18 @@ public record Tally(
     return findings.stream().anyMatch(Finding::isNew);
   }
 
-  /// Returns the outcomes, as in `7 runs: 5 valid, 2 vacuous`.
+  /// Returns the outcomes, as in `7 runs: 5 valid, 2 inconclusive`.
   public String describe() {
     StringJoiner outcomes = new StringJoiner(", ", ": ", "").setEmptyValue("");
-    for (RunOutcome outcome : RunOutcome.values()) {
-      long runs = runs(count -> count.outcome() == outcome);
-      if (runs > 0) {
-        outcomes.add(String.format(Locale.ROOT, "%,d %s", runs, outcome.label()));
-      }
-    }
+    Stream.of(RunOutcome.values())
+        .map(RunOutcome::label)
+        .distinct()
+        .forEach(label -> {
+          long runs = runs(count -> count.outcome().label().equals(label));
+          if (runs > 0) {
+            outcomes.add(String.format(Locale.ROOT, "%,d %s", runs, label));
+          }
+        });
     return CheckResult.count(runs(), "run") + outcomes;
   }
 

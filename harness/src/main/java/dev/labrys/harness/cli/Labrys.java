@@ -1,5 +1,6 @@
 package dev.labrys.harness.cli;
 
+import dev.labrys.checker.model.NameSuggestions;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ShutdownCleanup;
 import dev.labrys.harness.cli.history.CheckCommand;
@@ -7,6 +8,7 @@ import dev.labrys.harness.cli.history.ConvertCommand;
 import dev.labrys.harness.cli.machine.CleanCommand;
 import dev.labrys.harness.cli.machine.DoctorCommand;
 import dev.labrys.harness.cli.machine.ToxiproxyCommand;
+import dev.labrys.harness.cli.output.VerboseOption;
 import dev.labrys.harness.cli.run.CheckSystemCommand;
 import dev.labrys.harness.cli.run.CompletionCommand;
 import dev.labrys.harness.cli.run.HuntCommand;
@@ -14,6 +16,7 @@ import dev.labrys.harness.cli.run.KeepCommand;
 import dev.labrys.harness.cli.run.LabCommand;
 import dev.labrys.harness.cli.run.ManualCommand;
 import dev.labrys.harness.cli.run.MergeCommand;
+import dev.labrys.harness.cli.run.OpenCommand;
 import dev.labrys.harness.cli.run.ReplayCommand;
 import dev.labrys.harness.cli.run.ReproCommand;
 import dev.labrys.harness.cli.run.RunCommand;
@@ -34,18 +37,23 @@ import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.Watchdog;
 import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.report.Layout;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -70,9 +78,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "To test your own code, connect it with 'systems new', and search for bugs with 'hunt'."
               + " Then 'replay' a failing run to debug it, and 'keep' it as a regression test.",
           "",
-      "Run 'labrys COMMAND --help' for the options of a command. Times need a unit, as in 500ms"
-              + " or 2m. LABRYS_DEBUG=1 prints the stack traces of errors, and NO_COLOR=1 disables"
-              + " color."
+      "Run 'labrys COMMAND --help' for the options of a command. Times need a unit, as in 500ms or"
+              + " 2m. LABRYS_DEBUG=1 prints the stack traces of errors, LABRYS_VERBOSE=1 acts like"
+              + " --verbose, and NO_COLOR=1 disables color."
     },
     synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
@@ -84,7 +92,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "  labrys systems new labrys --simulated",
       "",
       "  # Search etcd for violations with randomized runs",
-      "  labrys hunt etcd --for 10m",
+      "  labrys hunt etcd --time 10m",
       "",
       "  # Check a recorded history",
       "  labrys check history.edn --model cas-register"
@@ -92,13 +100,29 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Labrys {
   private static final Duration EXIT_GRACE = Duration.ofSeconds(2);
 
+  /// The names that other tools have for our options.
+  private static final Map<String, String> SYNONYMS =
+      Map.of(
+          "for",
+          "time",
+          "duration",
+          "time",
+          "budget",
+          "time",
+          "known",
+          "ignore",
+          "nemesis",
+          "faults",
+          "concurrency",
+          "clients");
+
   // Read by picocli only.
   @SuppressWarnings("UnusedVariable")
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
       scope = ScopeType.INHERIT,
-      description = "Show this help and exit.")
+      description = "Show the help: one screen with -h, and all of it with --help.")
   private boolean help;
 
   // Read by picocli only.
@@ -125,6 +149,9 @@ public final class Labrys {
     // Keep the output independent of the locale.
     Locale.setDefault(Locale.ROOT);
     Terminal terminal = Terminal.ofProcess();
+    if (terminal.showsProgress()) {
+      terminal.captureSystemErr();
+    }
     AtomicInteger exitCode = new AtomicInteger(ExitCode.TERMINATED);
     AtomicBoolean hasHung = new AtomicBoolean();
     ShutdownCleanup.registerGracefulShutdown(terminal::interrupt, exitCode::get);
@@ -172,6 +199,7 @@ public final class Labrys {
     commandLine.addSubcommand(new RunCommand(terminal, drivers));
     commandLine.addSubcommand(new ReplayCommand(terminal, drivers));
     commandLine.addSubcommand(new HuntCommand(terminal, drivers));
+    commandLine.addSubcommand(new OpenCommand(terminal));
     commandLine.addSubcommand(new MergeCommand(terminal));
     commandLine.addSubcommand(new KeepCommand(terminal, drivers));
     commandLine.addSubcommand(new LabCommand(terminal));
@@ -199,8 +227,12 @@ public final class Labrys {
     commandLine.addSubcommand(new CleanCommand(terminal, drivers));
     commandLine.addSubcommand(new CompletionCommand(terminal));
     commandLine.addSubcommand(new ManualCommand(terminal));
+    Stream.of("run", "replay", "hunt")
+        .forEach(name ->
+            Objects.requireNonNull(commandLine.getSubcommands().get(name))
+                .addMixin("verbose", new VerboseOption(terminal)));
     commandLine.getCommandSpec().versionProvider(() -> new String[] {versionLine()});
-    commandLine.setUsageHelpWidth(100);
+    commandLine.setUsageHelpWidth(helpWidth());
     commandLine
         .getHelpSectionMap()
         .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
@@ -209,13 +241,13 @@ public final class Labrys {
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
     commandLine.setParameterExceptionHandler((error, _) -> reportUsage(error));
     commandLine.setExecutionExceptionHandler((error, _, _) -> report(error));
-    commandLine.setExecutionStrategy(Labrys::execute);
+    commandLine.setExecutionStrategy(this::execute);
     configure(commandLine);
     return commandLine;
   }
 
   /// Sets the argument parsers and the help sections that `command` and its subcommands share.
-  private static void configure(CommandLine command) {
+  private void configure(CommandLine command) {
     command.registerConverter(Duration.class, new DurationArgument());
     for (OptionSpec option : command.getCommandSpec().options()) {
       if (option.type().isEnum()) {
@@ -223,14 +255,24 @@ public final class Labrys {
       }
     }
     UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+    // Unlike picocli, this keeps the columns of tables, and does not break the examples.
+    command
+        .getHelpSectionMap()
+        .put(
+            UsageMessageSpec.SECTION_KEY_DESCRIPTION,
+            _ -> wrapped(String.join("\n", usage.description())).toString());
+    command
+        .getHelpSectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_FOOTER, _ -> String.join("\n", usage.footer()).indent(0));
     usage
+        .abbreviateSynopsis(true)
         .descriptionHeading(usage.description().length == 0 ? "" : "%n")
         .parameterListHeading("%nArguments:%n")
         .optionListHeading("%nOptions:%n")
         .exitCodeListHeading("%nExit codes:%n")
         .exitCodeList(exitCodes())
         .footerHeading(usage.footer().length == 0 ? "" : "%nExamples:%n");
-    command.getSubcommands().values().forEach(Labrys::configure);
+    command.getSubcommands().values().forEach(this::configure);
   }
 
   private static Map<String, String> exitCodes() {
@@ -249,12 +291,16 @@ public final class Labrys {
 
   /// Runs the selected command. One that only groups subcommands is a usage error, unless help was
   /// requested.
-  private static int execute(ParseResult parsed) {
+  private int execute(ParseResult parsed) {
+    CommandLine command = parsed.asCommandLineList().getLast();
+    if (command.isUsageHelpRequested() && !parsed.expandedArgs().contains("--help")) {
+      terminal.print(wrapped(ShortHelp.of(command)));
+      return ExitCode.SUCCESS.code();
+    }
     Integer helpCode = CommandLine.executeHelpRequest(parsed);
     if (helpCode != null) {
       return helpCode;
     }
-    CommandLine command = parsed.asCommandLineList().getLast();
     if (command.getCommand() instanceof Callable<?>) {
       rejectRepeatedOptions(command);
       return new CommandLine.RunLast().execute(parsed);
@@ -284,7 +330,7 @@ public final class Labrys {
     CommandSpec command = error.getCommandLine().getCommandSpec();
     StringBuilder message = new StringBuilder("labrys: ").append(Printable.line(reason(error)));
     if (error instanceof UnmatchedArgumentException unmatched) {
-      unmatched.getSuggestions().stream()
+      suggestions(unmatched).stream()
           .limit(3)
           .forEach(
               suggestion -> message.append("\n  did you mean ").append(suggestion).append('?'));
@@ -292,6 +338,33 @@ public final class Labrys {
     message.append("\nRun '").append(command.qualifiedName()).append(" --help' for usage.\n");
     terminal.warn(message.toString());
     return ExitCode.USAGE.code();
+  }
+
+  private static List<String> suggestions(UnmatchedArgumentException error) {
+    String word = error.getUnmatched().getFirst().split("=", 2)[0];
+    CommandSpec command = error.getCommandLine().getCommandSpec();
+    if (!word.startsWith("-")) {
+      return NameSuggestions.similar(word, command.subcommands().keySet());
+    }
+    String name = word.replaceFirst("^-+", "");
+    return NameSuggestions.similar(
+            SYNONYMS.getOrDefault(name, name),
+            command.options().stream().map(option -> option.longestName().substring(2)).toList())
+        .stream()
+        .sorted(
+            Comparator.comparingInt(
+                option -> Math.abs(option.length() - SYNONYMS.getOrDefault(name, name).length())))
+        .limit(1)
+        .map(option -> "--" + option)
+        .toList();
+  }
+
+  private Layout wrapped(String help) {
+    return new Layout(new Layout.Style(helpWidth(), false, false)).text(help);
+  }
+
+  private int helpWidth() {
+    return Math.clamp(terminal.style().width(), 60, 100);
   }
 
   private static String reason(ParameterException error) {

@@ -45,7 +45,7 @@ final class NodeEvents implements Closeable {
             features ->
                 List.of(
                     recorder.nodeEvents(features),
-                    new SnapshotObserver(recorder),
+                    new StorageObserver(recorder, features),
                     new FeatureObserver(recorder, features),
                     new RaftCheck(recorder.events(), features, _ -> true)));
     var _ = poller.scheduleWithFixedDelay(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);

@@ -16,6 +16,7 @@ import dev.labrys.harness.experiment.host.StallCause;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.experiment.store.RunSignature;
 import dev.labrys.history.Event;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
@@ -237,6 +238,7 @@ final class RealRun {
       ExperimentFile.read(folder.experiment())
           .withSystemVersion(version.get())
           .write(folder.experiment());
+      RunSignature.write(folder);
     }
     return version;
   }

@@ -16,6 +16,7 @@ import dev.labrys.harness.experiment.spec.HuntContext;
 import dev.labrys.harness.experiment.spec.JsonFiles;
 import dev.labrys.harness.experiment.store.Replay;
 import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.experiment.store.RunSignature;
 import dev.labrys.harness.experiment.store.RunnerMarker;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.Seed;
@@ -243,7 +244,8 @@ public final class Run {
     if (experiment.nemesis().isAny()) {
       Files.writeString(folder.plan(), experiment.nemesis().plan().text());
     }
-    Files.writeString(folder.reproduce(), new Replay(experiment, folder, true).command() + "\n");
+    RunSignature.write(folder);
+    Files.writeString(folder.reproduce(), new Replay(experiment, folder).command() + "\n");
   }
 
   /// The phases of a real or simulated run: load with faults, load without faults to test recovery,

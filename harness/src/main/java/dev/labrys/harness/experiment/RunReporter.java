@@ -3,6 +3,7 @@ package dev.labrys.harness.experiment;
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunCheck;
+import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.consistency.LostWrites;
 import dev.labrys.checker.run.liveness.Availability;
 import dev.labrys.checker.run.liveness.Health;
@@ -45,8 +46,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /// Writes the report of a run from only the contents of its folder, whether it has just finished,
 /// was killed, or was copied from another machine.
@@ -118,17 +124,17 @@ public final class RunReporter {
   /// Returns the report of a run without modifying its folder.
   public static RunReport read(RunFolder folder) throws IOException {
     RunRecord record = RunRecord.read(folder.files());
-    return explain(folder, record, RunCheck.of(record, DEFAULT_BUDGET), false);
+    return explain(folder, record, RunCheck.of(record, DEFAULT_BUDGET));
   }
 
-  private static RunReport explain(
-      RunFolder folder, RunRecord record, RunCheck check, boolean isOwnRun) throws IOException {
+  private static RunReport explain(RunFolder folder, RunRecord record, RunCheck check)
+      throws IOException {
     ExperimentFile stored = ExperimentFile.read(folder.experiment());
     Experiment experiment = folder.readExperiment();
     RunEvents events = record.events();
     RunReport judged =
         new RunReport(
-            run(new Replay(experiment, folder, isOwnRun), stored.cluster().systemName(), events),
+            run(new Replay(experiment, folder), stored.cluster().systemName(), events),
             check.conclusion(),
             check.checkResults(),
             record.history().whole(),
@@ -142,11 +148,12 @@ public final class RunReporter {
                 .toList(),
             availability(record),
             stalls(events),
-            stored.setup(check.remarks()),
+            stored.setup(check),
             List.of(),
             new RunReport.Audit(
                 events.start(Entry.Phase.FINAL_READS).orElse(RunReport.NEVER),
-                losses(record, check)));
+                losses(record, check),
+                AuditCheck.coversAllReplicas(record)));
     List<Story> stories = new ArrayList<>();
     for (Violation violation : judged.violations()) {
       try {
@@ -164,7 +171,7 @@ public final class RunReporter {
 
   private static Result report(RunFolder folder, RunRecord record, RunCheck check, boolean isOwnRun)
       throws IOException {
-    RunReport report = explain(folder, record, check, isOwnRun);
+    RunReport report = explain(folder, record, check);
     try {
       JsonFiles.write(folder.results(), ResultsFile.of(report));
       report = writePage(folder, report, isOwnRun);
@@ -191,6 +198,13 @@ public final class RunReporter {
     }
     if (Files.exists(folder.sourceLines())) {
       stories.replaceAll(JsonFiles.read(folder.sourceLines(), SourceLines.class)::annotate);
+    }
+    if (Files.exists(folder.hints())) {
+      RunFolder.Hints hints = JsonFiles.read(folder.hints(), RunFolder.Hints.class);
+      stories.replaceAll(story ->
+          story.violation().id().equals(hints.violation())
+              ? story.withHints(hints.sentences())
+              : story);
     }
     RunReport report = judged.withStories(stories);
     AtomicFile.write(folder.report(), out -> RunPage.write(report, out));
@@ -316,9 +330,54 @@ public final class RunReporter {
     List<Window> all =
         new Health(events).windows(from, events.loadEndNanos(), events.setup().electionNanos());
     List<RunReport.Window> windows = new ArrayList<>();
-    Map<Integer, Long> recoveries = new TreeMap<>();
+    Map<Integer, RunReport.Recovery> recoveries = new TreeMap<>();
+    NavigableMap<Long, Integer> changes = changes(events.faults());
+    NavigableSet<Long> starts =
+        events.faults().stream()
+            .filter(RecordedFault::wasInjected)
+            .map(RecordedFault::startNanos)
+            .collect(Collectors.toCollection(TreeSet::new));
+    for (Window window : all) {
+      Optional<Map.Entry<Long, Integer>> change =
+          Optional.ofNullable(changes.floorEntry(window.fromNanos()));
+      // Polls may confirm a window only some time after the change that has opened it.
+      long opened =
+          change
+              .map(Map.Entry::getKey)
+              .filter(time -> windows.isEmpty() || time >= windows.getLast().interval().toNanos())
+              .orElse(window.fromNanos());
+      long nanos = service.recovery(opened);
+      boolean isJudged = window.nanos() >= bound;
+      // The next fault may begin before the cluster has had time to recover.
+      long nextFault =
+          Objects.requireNonNullElse(starts.ceiling(window.toNanos()), events.loadEndNanos());
+      boolean isMeasured = window.hasClients() && (isJudged || nanos <= nextFault - opened);
+      change
+          .filter(_ -> window.hasClients())
+          .map(last ->
+              new RunReport.Recovery(
+                  last.getValue(), isMeasured ? nanos : nextFault - opened, !isMeasured))
+          .ifPresent(recovery ->
+              recoveries.merge(
+                  recovery.fault(),
+                  recovery,
+                  BinaryOperator.maxBy(Comparator.comparingLong(RunReport.Recovery::nanos))));
+      windows.add(
+          new RunReport.Window(
+              new Interval(window.fromNanos(), window.toNanos()),
+              isJudged,
+              isMeasured ? nanos : RunReport.NEVER));
+    }
+    return new RunReport.Availability(
+        service.outages(from, events.loadEndNanos()),
+        List.copyOf(recoveries.values()),
+        bound,
+        windows);
+  }
+
+  /// Returns the times at which faults began or ended, each with the position of its fault.
+  private static NavigableMap<Long, Integer> changes(List<RecordedFault> faults) {
     NavigableMap<Long, Integer> changes = new TreeMap<>();
-    List<RecordedFault> faults = events.faults();
     for (int number = 0; number < faults.size(); number++) {
       RecordedFault fault = faults.get(number);
       if (fault.wasInjected()) {
@@ -332,28 +391,6 @@ public final class RunReporter {
         }
       }
     }
-    for (Window window : all) {
-      Optional<Map.Entry<Long, Integer>> change =
-          Optional.ofNullable(changes.floorEntry(window.fromNanos()));
-      long nanos = service.recovery(window.fromNanos());
-      boolean isJudged = window.nanos() >= bound;
-      // A short window may end before the cluster has had time to recover.
-      boolean isMeasured = window.hasClients() && (isJudged || nanos <= window.nanos());
-      change
-          .filter(_ -> isMeasured)
-          .ifPresent(last -> recoveries.merge(last.getValue(), nanos, Math::max));
-      windows.add(
-          new RunReport.Window(
-              new Interval(window.fromNanos(), window.toNanos()),
-              isJudged,
-              isMeasured ? nanos : RunReport.NEVER));
-    }
-    return new RunReport.Availability(
-        service.outages(from, events.loadEndNanos()),
-        recoveries.entrySet().stream()
-            .map(each -> new RunReport.Recovery(each.getKey(), each.getValue()))
-            .toList(),
-        bound,
-        windows);
+    return changes;
   }
 }

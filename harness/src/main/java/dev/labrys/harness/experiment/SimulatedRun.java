@@ -217,7 +217,7 @@ public final class SimulatedRun {
       // The check comes last, so that the event that violates an invariant is recorded.
       simulation.observe(recorder.nodeEvents(simulation.features()));
       simulation.observe(new EntryObserver(recorder));
-      simulation.observe(new SnapshotObserver(recorder));
+      simulation.observe(new StorageObserver(recorder, simulation.features()));
       simulation.observe(new FeatureObserver(recorder, simulation.features()));
       simulation.observe(raft);
       simulation.onCrash((node, reason) -> onCrash(recorder, node, reason));

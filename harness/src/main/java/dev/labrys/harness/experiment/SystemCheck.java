@@ -409,7 +409,7 @@ public final class SystemCheck {
       String failMessage) {
     List<Request> applicable = requests.stream().filter(applies).toList();
     if (applicable.isEmpty()) {
-      warn("not tested, because no request got such a reply: " + passMessage);
+      warn("no reply was of the kind that could show that " + passMessage);
       return;
     }
     List<Request> failing = applicable.stream().filter(fails).toList();

@@ -137,7 +137,7 @@ public final class Calibration {
   }
 
   private static InvalidInputException outOfTime() {
-    return new InvalidInputException("too few runs finished in time: increase --for");
+    return new InvalidInputException("too few runs finished in time: increase --time");
   }
 
   /// Returns other failing runs with the settings of `example`. The more often a plan fails, the

@@ -87,14 +87,19 @@ public record Retest(
               "without the patched JDK, the seeds of this test may miss its bug; use JDK 25, or set"
                   + " 'driver: binary' and keep the test again");
     }
-    Origin origin =
-        Origin.of(
-            Origin.Kind.TEST,
-            first.cluster().tested().name(),
-            "",
-            List.of(),
-            first.huntContext().known().entries());
-    return Results.of(origin, Optional.empty(), Scope.of(executor, notes(tally)), tally, deadline);
+
+    return Results.of(
+        origin(), Optional.empty(), Scope.of(executor, notes(tally)), tally, deadline);
+  }
+
+  public Origin origin() {
+    Experiment first = saved.getFirst();
+    return Origin.of(
+        Origin.Kind.TEST,
+        first.cluster().tested().name(),
+        "",
+        List.of(),
+        first.huntContext().known().entries());
   }
 
   /// Returns whether the regression test has failed with the finding for which it was written.
@@ -134,8 +139,9 @@ public record Retest(
           "when this test was written, " + test.get().measured().describe(Math.toIntExact(clean)));
     }
     if (test.isPresent() && tally.hasFound() && tally.found().stream().noneMatch(this::isTarget)) {
-      notes.add("this test was written for another finding: " + test.get().description());
+      notes.add(0, "this test was written for another finding: " + test.get().description());
       notes.add(
+          1,
           "if this one is another bug, "
               + RegressionTest.howToAccept(tally.found().getFirst().knownEntry()));
     }

@@ -64,7 +64,8 @@ public final class StallText {
           "committed: %s was elected in term %d, and all nodes had committed its log %s after the stall"
               .formatted(it.leader(), it.term(), Seconds.format(it.nanos(), 1));
       case StallOutcome.SameLeader it ->
-          "same leader: %s was still the leader after the stall".formatted(it.leader());
+          "same leader: %s also led after the stall, and had committed its log"
+              .formatted(it.leader());
       case StallOutcome.Untested it -> "not tested: " + it.reason();
     };
   }

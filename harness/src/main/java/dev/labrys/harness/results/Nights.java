@@ -50,7 +50,12 @@ public record Nights(List<Stored> all) {
       RunStore.deleteUnstarted(folder.runs(), Instant.now());
       runs.addAll(RunStore.list(folder.runs()));
     }
-    RunStore.prune(runs, maxBytes);
+    // The page of the latest night links to all of its runs, so those of earlier nights go first.
+    List<RunFolder> latest =
+        runs.isEmpty() ? List.of() : RunStore.list(folders(out, suite).getLast().runs());
+    runs.removeAll(latest);
+    RunStore.prune(latest, maxBytes);
+    RunStore.prune(runs, maxBytes - RunStore.bytes(latest));
   }
 
   private static List<ResultsFolder> folders(Path out, String suite) throws IOException {
@@ -83,6 +88,55 @@ public record Nights(List<Stored> all) {
         .filter(finding -> finding.id().equals(id) && finding.runs() > 0)
         .reduce((older, newer) ->
             newer.directories().isEmpty() && !older.directories().isEmpty() ? older : newer);
+  }
+
+  /// Says which verdicts differ from those of the previous night, and what has become much slower.
+  List<String> changes(Results tonight) {
+    List<String> changes = new ArrayList<>();
+    for (Part part : tonight.parts()) {
+      all.reversed().stream()
+          .findFirst()
+          .flatMap(night -> night.results().part(part.label()))
+          .filter(before ->
+              !before.outcome().equals(part.outcome())
+                  && (tonight.isFinished() || part.tally().runs() > 0))
+          .ifPresent(before ->
+              changes.add(
+                  "%s: it was %s, and is now %s"
+                      .formatted(part.label(), before.outcome(), part.outcome())));
+      for (Metric metric : Metric.values()) {
+        List<Double> series = metric.series(part, this);
+        if (!part.goal().expectsViolation() && metric.isRegression(series)) {
+          changes.add(
+              "%s: its %s has regressed from %s to %s"
+                  .formatted(
+                      part.label(),
+                      metric,
+                      metric.format(series.get(series.size() - 2)),
+                      metric.format(series.getLast())));
+        }
+      }
+    }
+    return changes;
+  }
+
+  /// Returns whether a team would want to hear of this night. Accepted findings come and go by
+  /// chance, so they don't count.
+  public boolean differFrom(Results tonight) {
+    if (all.isEmpty()) {
+      return true;
+    }
+    Results before = results().getLast();
+    return !before.isFinished()
+        || !before.status().word().equals(tonight.status().word())
+        || !before.problems().equals(tonight.problems())
+        || !before.parts().stream()
+            .map(Part::label)
+            .toList()
+            .equals(tonight.parts().stream().map(Part::label).toList())
+        || !changes(tonight).isEmpty()
+        || !tonight.total().found().stream().allMatch(finding -> has(before, finding))
+        || !before.total().found().stream().allMatch(finding -> has(tonight, finding));
   }
 
   /// Compares a finding that is not accepted with these nights.

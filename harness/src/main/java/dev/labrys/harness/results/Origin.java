@@ -63,6 +63,15 @@ public record Origin(
         known);
   }
 
+  /// Returns what is tested, such as `hunt in etcd, seed 1`.
+  public String title() {
+    return switch (kind) {
+      case HUNT -> "hunt in " + name + seed.map(number -> ", seed " + number).orElse("");
+      case SUITE -> "suite " + name;
+      case TEST -> "test of " + name;
+    };
+  }
+
   /// Returns the command that repeats one run of a hunt, and needs no saved file.
   Optional<String> repeat(RunId run) {
     String words =

@@ -1,15 +1,22 @@
 package dev.labrys.harness.results;
 
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.harness.campaign.CampaignOutcome;
 import dev.labrys.harness.campaign.Goal;
 import dev.labrys.harness.campaign.Tally;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The results of one campaign. A suite has one for each combination; a hunt or test has only one.
 ///
 /// @param position its place among all parts, from 1
-public record Part(int position, Label label, Goal goal, Scope scope, Tally tally) {
+/// @param sample the name of a saved run that shows why a combination has passed
+public record Part(
+    int position, Label label, Goal goal, Scope scope, Tally tally, Optional<String> sample) {
+  public Part(int position, Label label, Goal goal, Scope scope, Tally tally) {
+    this(position, label, goal, scope, tally, Optional.empty());
+  }
 
   /// What a campaign tests. Outside of suites, only the system is given.
   ///
@@ -29,19 +36,25 @@ public record Part(int position, Label label, Goal goal, Scope scope, Tally tall
   }
 
   public Part with(Tally other) {
-    return new Part(position, label, goal, scope, other);
+    return new Part(position, label, goal, scope, other, sample);
+  }
+
+  public Part withSample(Optional<String> name) {
+    return new Part(position, label, goal, scope, tally, name);
   }
 
   /// Returns the verdict in a word or two.
   public String outcome() {
-    if (tally.equals(Tally.EMPTY)) {
-      return "not run";
-    }
-    return switch (verdict().status()) {
-      case VALID -> goal.expectsViolation() ? "found" : "passed";
-      case INVALID -> "violation";
-      case VACUOUS, UNKNOWN, INCONCLUSIVE ->
-          goal.expectsViolation() && !goal.isFoundIn(tally) ? "not found" : "no verdict";
-    };
+    return tally.equals(Tally.EMPTY) ? "not run" : verdict().status().word();
+  }
+
+  /// Returns what the verdict rests on.
+  public String describe() {
+    return goal.expectsViolation()
+        ? "the expected violation was %s in %s"
+            .formatted(
+                goal.isFoundIn(tally) ? "found" : "not found",
+                CheckResult.count(tally.runs(), "run"))
+        : tally.describe();
   }
 }

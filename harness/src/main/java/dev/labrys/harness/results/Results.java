@@ -9,6 +9,7 @@ import dev.labrys.harness.campaign.Goal;
 import dev.labrys.harness.campaign.Shard;
 import dev.labrys.harness.campaign.Tally;
 import dev.labrys.harness.experiment.spec.JsonFiles;
+import dev.labrys.harness.experiment.spec.KnownFinding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public record Results(
     List<Part> parts) {
   public static final String FILE = "summary.json";
 
-  private static final int VERSION = 4;
+  private static final int VERSION = 5;
 
   public Results {
     if (parts.isEmpty() || night.isPresent() != (origin.kind() == Origin.Kind.SUITE)) {
@@ -111,6 +112,21 @@ public record Results(
     return tests().stream().map(Part::tally).reduce(Tally.EMPTY, Tally::plus);
   }
 
+  /// Returns these results as they would have been, had `known` accepted their findings by ID.
+  public Results accepting(List<KnownFinding> known) {
+    return new Results(
+        labrysSummary,
+        origin,
+        night,
+        shard,
+        isFinished,
+        problems,
+        parts.stream()
+            .map(part ->
+                part.goal().expectsViolation() ? part : part.with(part.tally().accepting(known)))
+            .toList());
+  }
+
   public Optional<Part> part(Part.Label label) {
     return parts.stream().filter(part -> part.label().equals(label)).findFirst();
   }
@@ -119,6 +135,7 @@ public record Results(
   List<String> directories() {
     List<String> names = new ArrayList<>();
     for (Part part : parts) {
+      part.sample().ifPresent(names::add);
       part.tally().findings().forEach(finding -> names.addAll(finding.directories()));
       part.tally().undecided().forEach(runs -> runs.directory().ifPresent(names::add));
     }
@@ -136,9 +153,10 @@ public record Results(
     List<Part> renamed =
         parts.stream()
             .map(part ->
-                part.with(
-                    part.tally()
-                        .map(rename, runs -> runs.savedAs(runs.directory().map(names::get)))))
+                part.withSample(part.sample().map(names::get))
+                    .with(
+                        part.tally()
+                            .map(rename, runs -> runs.savedAs(runs.directory().map(names::get)))))
             .toList();
     return new Results(labrysSummary, origin, night, shard, isFinished, problems, renamed);
   }

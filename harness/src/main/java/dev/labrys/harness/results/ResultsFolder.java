@@ -49,6 +49,11 @@ public record ResultsFolder(Path path, Origin.Kind kind) {
         .map(RunFolder::new);
   }
 
+  /// Returns the directory that has the index of all tests.
+  public Path out() {
+    return kind == Origin.Kind.SUITE ? path.resolveSibling("").resolveSibling("") : runs();
+  }
+
   public Path page() {
     return path.resolve("index.html");
   }
@@ -62,7 +67,10 @@ public record ResultsFolder(Path path, Origin.Kind kind) {
       throws IOException {
     JsonFiles.write(path.resolve(Results.FILE), results);
     Summary summary = new Summarizer(results, earlier, this, UnaryOperator.identity()).summary();
-    AtomicFile.write(page(), new SummaryPage(summary, path, attachments, isRunning)::write);
+    AtomicFile.write(
+        page(),
+        new SummaryPage(summary, path, out().resolve(RunIndex.PAGE), attachments, isRunning)
+            ::write);
     SummaryText text = new SummaryText(summary);
     write("summary.md", text.markdown());
     List<JUnitReport.Case> combinations =

@@ -5,11 +5,14 @@ import dev.labrys.cluster.VariedSetting;
 import dev.labrys.harness.campaign.RunExecutor;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.SourcePaths;
 import dev.labrys.harness.scenario.Swarm;
 import dev.labrys.history.record.node.Situation;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.simulator.api.SimulatedSystem;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +54,7 @@ public record Scope(
         .inapplicable()
         .forEach((each, reason) -> scenarios.add(new Row(each.name(), each.description(), reason)));
     List<String> caveats = new ArrayList<>(cluster.waivers().describe());
+    describePlaceholder(cluster).ifPresent(caveats::addFirst);
     caveats.addAll(swarm.exclusions());
     List<Row> situations = new ArrayList<>();
     Optional<SimulatedSystem> simulated = drivers.of(cluster).simulated();
@@ -72,6 +76,17 @@ public record Scope(
                 !cluster.settings().has(name) && !name.equals(SimulatedSystem.FILE_SYSTEM_SETTING))
             .toList();
     return new Scope(swarm.cluster().deployment(), scenarios, situations, varied, caveats);
+  }
+
+  /// Says if the system still has the code that `labrys systems new` has written.
+  public static Optional<String> describePlaceholder(ClusterPlan cluster) throws IOException {
+    Path file = cluster.sources().get(SourcePaths.SYSTEM);
+    return file == null || !Files.isRegularFile(file)
+        ? Optional.empty()
+        : TemplateCode.findBeside(file)
+            .map(name ->
+                "%s still has the template's placeholder, so this tests the placeholder and not your Raft"
+                    .formatted(name));
   }
 
   /// Names each patch that does not apply to the library under test.

@@ -3,6 +3,7 @@ package dev.labrys.harness.results;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.checker.run.excuse.Continuation;
+import dev.labrys.checker.run.liveness.Trend;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.campaign.CampaignOutcome;
 import dev.labrys.harness.campaign.Finding;
@@ -20,19 +21,22 @@ import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.systemfile.Systems;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.node.Situation;
+import dev.labrys.simulator.api.SimulatedSystem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Words [Results] as a [Summary].
 ///
-/// @param display converts the path of a saved run to the one that is shown. Commands keep the
-///   whole path, so that they work in any directory.
+/// @param display converts the path of a saved run to the one that is shown
 public record Summarizer(
     Results results, Nights earlier, ResultsFolder folder, UnaryOperator<Path> display) {
   /// Fewer runs than this have too much in common by chance.
@@ -40,48 +44,55 @@ public record Summarizer(
 
   public Summary summary() {
     CampaignOutcome verdict = results.verdict();
+    List<Summary.Item> findings = findings();
+    List<Summary.Table> tables = new SummaryTables(results).all();
+    String title = results.origin().title();
+    if (results.night().isEmpty()) {
+      return new Summary(
+          title,
+          verdict.status(),
+          headline(),
+          List.of(),
+          verdict.reasons(),
+          notes(verdict),
+          findings,
+          List.of(),
+          tables);
+    }
+    NightTables night = new NightTables(new Nights.Stored(folder, results), earlier);
     return new Summary(
-        title(),
+        title + ", " + Nights.date(results),
         verdict.status(),
-        word(verdict),
-        headline(),
+        nightHeadline(findings),
+        earlier.changes(results),
         verdict.reasons(),
         notes(verdict),
-        findings(),
-        new SummaryTables(results, earlier).all());
-  }
-
-  private String title() {
-    Origin origin = results.origin();
-    return switch (origin.kind()) {
-      case HUNT ->
-          "hunt in " + origin.name() + origin.seed().map(seed -> ", seed " + seed).orElse("");
-      case SUITE -> "suite %s, %s".formatted(origin.name(), Nights.date(results));
-      case TEST -> "test of " + origin.name();
-    };
-  }
-
-  private String word(CampaignOutcome verdict) {
-    if (!verdict.isDecided()) {
-      return "NO VERDICT";
-    }
-    if (results.origin().kind() != Origin.Kind.HUNT) {
-      return verdict.passes() ? "PASSES" : "FAILS";
-    }
-    if (!verdict.passes()) {
-      return "FOUND";
-    }
-    return results.total().findings().isEmpty() ? "NOTHING FOUND" : "NOTHING NEW";
+        findings,
+        night.matrix(),
+        Stream.concat(night.history().stream(), tables.stream()).toList());
   }
 
   private String headline() {
-    if (results.night().isEmpty()) {
-      return results.total().describe();
-    }
-    return "%s: %d of %s passed"
+    Tally total = results.total();
+    String found =
+        total.hasFound()
+            ? CheckResult.count(total.found().size(), "finding")
+            : total.findings().isEmpty() ? "no findings" : "no new findings";
+    return found + " in " + total.describe();
+  }
+
+  /// Counts the findings by their novelty, as in `findings: 1 new, 2 known`.
+  private String nightHeadline(List<Summary.Item> findings) {
+    StringJoiner counts = new StringJoiner(", ", "findings: ", "").setEmptyValue("no findings");
+    findings.stream()
+        .collect(Collectors.groupingBy(Summary.Item::novelty, TreeMap::new, Collectors.counting()))
+        .forEach((novelty, count) -> counts.add(count + " " + novelty));
+    return "%s%s; %d of %s valid"
         .formatted(
-            CheckResult.count(
-                results.parts().stream().mapToLong(part -> part.tally().runs()).sum(), "run"),
+            earlier.differFrom(results)
+                ? ""
+                : "nothing new since %s; ".formatted(Nights.date(earlier.results().getLast())),
+            counts,
             results.parts().stream().filter(part -> part.verdict().passes()).count(),
             CheckResult.count(results.parts().size(), "combination"));
   }
@@ -97,8 +108,7 @@ public record Summarizer(
     for (Undecided runs : total.undecided()) {
       runs.directory()
           .flatMap(this::path)
-          .ifPresent(
-              run -> notes.add("a run without a verdict (%s): %s".formatted(runs.cause(), run)));
+          .ifPresent(run -> notes.add("an inconclusive run (%s): %s".formatted(runs.cause(), run)));
     }
     results
         .origin()
@@ -118,10 +128,12 @@ public record Summarizer(
           .min()
           .ifPresent(valid -> notes.add(limits(valid)));
       notes.add(
-          "liveness was judged for %s of the %s of valid runs"
-              .formatted(
-                  Seconds.format(total.statistics().judgedNanos(), 0),
-                  Seconds.format(total.statistics().loadNanos(), 0)));
+          total.statistics().judgedNanos() == 0
+              ? "liveness was tested only by the recovery at the end of each run"
+              : "liveness was judged for %s of the %s of valid runs"
+                  .formatted(
+                      Seconds.format(total.statistics().judgedNanos(), 0),
+                      Seconds.format(total.statistics().loadNanos(), 0)));
     }
     if (total.findings().stream()
         .anyMatch(each -> !each.isNew() && each.labels().cause().isEmpty())) {
@@ -134,26 +146,30 @@ public record Summarizer(
           .filter(text -> !text.isEmpty())
           .ifPresent(text -> notes.add("tested " + text));
     }
-    results.tests().forEach(part -> addNotes(part, notes));
+    results.tests().forEach(part -> addNotes(part, total.statistics().trends(), notes));
     return notes.stream().distinct().toList();
   }
 
-  private void addNotes(Part part, List<String> notes) {
+  /// @param examples one trend for each subject, which precede all other notes
+  private void addNotes(Part part, List<Trend> examples, List<String> notes) {
     String prefix = results.night().isPresent() ? part.label() + ": " : "";
+    notes.addAll(part.scope().caveats());
     MilestoneNotes.of(part.scope(), part.tally().statistics().coverage())
         .forEach(note -> notes.add(prefix + note));
     crashPoints(part).ifPresent(note -> notes.add(prefix + note));
     part.tally()
         .statistics()
         .trends()
-        .forEach(trend -> notes.addFirst(prefix + "in at least one run, " + trend.remark()));
+        .forEach(trend ->
+            notes.add(
+                examples.contains(trend) ? 0 : notes.size(),
+                prefix + "in at least one run, " + trend.remark()));
     long partlyAudited = part.tally().statistics().partlyAuditedRuns();
     if (partlyAudited > 0) {
       notes.add(
           "%s%s did not audit every replica, so data that only one node has lost may be missed"
               .formatted(prefix, CheckResult.count(partlyAudited, "valid run")));
     }
-    notes.addAll(part.scope().caveats());
   }
 
   /// Says how likely this many runs are to miss a rare bug.
@@ -320,18 +336,31 @@ public record Summarizer(
     Origin.Kind kind = results.origin().kind();
     if (!directories.isEmpty()) {
       List<String> options = finding.saved().orElseThrow().options();
-      for (String command :
-          kind == Origin.Kind.TEST
-              ? List.of("replay")
-              : List.of(
-                  "replay", scope.deployment().has(Guarantee.REPEATABLE) ? "keep" : "shrink")) {
-        steps.add(
-            new Summary.Step(command, Replay.command(command, directories.getLast(), options)));
+      // A test runner starts Labrys in another directory than that of its user.
+      Path run =
+          kind == Origin.Kind.TEST ? directories.getLast() : display.apply(directories.getLast());
+      String replay = Replay.command("replay", run, options);
+      boolean isRepeatable = scope.deployment().has(Guarantee.REPEATABLE);
+      steps.add(new Summary.Step("replay", replay));
+      if (kind != Origin.Kind.TEST && finding.labels().cause().isEmpty()) {
+        if (isRepeatable
+            && finding.saved().orElseThrow().story().steps().stream()
+                .anyMatch(step -> step.kind() == Story.Kind.VIOLATION && step.input() > 0)
+            && !finding
+                .circumstances()
+                .settings()
+                .containsKey(SimulatedSystem.FILE_SYSTEM_SETTING)) {
+          steps.add(new Summary.Step("debug", replay + " --debug"));
+        }
+        steps.add(new Summary.Step("shrink", Replay.command("shrink", run, options)));
+      }
+      if (kind != Origin.Kind.TEST && isRepeatable) {
+        steps.add(new Summary.Step("keep", Replay.command("keep", run, options)));
       }
     }
     if (finding.isNew() && kind == Origin.Kind.HUNT) {
       if (finding.labels().cause().isPresent()) {
-        steps.add(new Summary.Step("report", finding.labels().reports().getFirst()));
+        steps.add(new Summary.Step("read about", finding.labels().reports().getFirst()));
       }
       if (finding.labels().reports().stream().anyMatch(Summarizer::hasFix)) {
         steps.add(new Summary.Step("patch", "--set fixes=all"));
@@ -339,7 +368,8 @@ public record Summarizer(
       steps.add(new Summary.Step("ignore", "--ignore " + Replay.quote(entryFor(finding))));
     }
     if (finding.isNew() && kind == Origin.Kind.SUITE) {
-      String file = Replay.quote(results.night().orElseThrow().file());
+      String file =
+          Replay.quote(display.apply(Path.of(results.night().orElseThrow().file())).toString());
       steps.add(
           new Summary.Step(
               "accept",

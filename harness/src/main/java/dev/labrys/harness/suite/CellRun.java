@@ -52,12 +52,21 @@ final class CellRun {
   private final Seed seed;
   private final Part initial;
   private final List<Iterator<PlannedRun>> streams = new ArrayList<>();
+  private volatile Optional<String> sample;
 
   /// Prepares the campaign, and checks that this machine supports it.
   ///
-  /// @param earlier the results before the night was interrupted
-  CellRun(Suite suite, Cell cell, Seed night, Tally earlier, RunExecutor executor, Monitor monitor)
+  /// @param before the results before the night was interrupted
+  CellRun(
+      Suite suite,
+      Cell cell,
+      Seed night,
+      Optional<Part> before,
+      RunExecutor executor,
+      Monitor monitor)
       throws IOException {
+    Tally earlier = before.map(Part::tally).orElse(Tally.EMPTY);
+    this.sample = before.flatMap(Part::sample);
     this.cell = cell;
     this.cluster = cell.cluster().withFirstAlternatives();
     this.time = suite.time();
@@ -82,6 +91,9 @@ final class CellRun {
       tally = earlier.withProblem(String.valueOf(e.getMessage()));
     }
     this.campaign = new Campaign(executor, tally);
+    if (!cell.goal().expectsViolation()) {
+      campaign.keepSample();
+    }
     this.saved = new SavedRuns(campaign, monitor);
     this.initial =
         new Part(suite.cells().indexOf(cell) + 1, cell.label(), cell.goal(), scope, tally);
@@ -155,7 +167,7 @@ final class CellRun {
 
   /// Returns the results so far.
   Part part() {
-    return initial.with(campaign.tally());
+    return initial.with(campaign.tally()).withSample(sample);
   }
 
   /// Returns whether a further turn could finish in time, and add anything.
@@ -176,6 +188,13 @@ final class CellRun {
             ? budget.startingBefore(deadline.within(time))
             : budget.limitedTo(1),
         listener);
+    if (!deadline.isOver() || !executor.has(Guarantee.REPEATABLE)) {
+      saveSample();
+    }
+  }
+
+  private synchronized void saveSample() {
+    sample = saved.saveSample(cell.goal()).or(() -> sample);
   }
 
   /// Runs the plan of an earlier finding with its own seed and then with new ones, until it recurs.

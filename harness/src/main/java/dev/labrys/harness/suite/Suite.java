@@ -17,6 +17,7 @@ import dev.labrys.harness.experiment.spec.SupportedWorkloads;
 import dev.labrys.harness.results.Origin;
 import dev.labrys.harness.results.Part;
 import dev.labrys.harness.systemfile.Control;
+import dev.labrys.history.record.Guarantee;
 import dev.labrys.nemesis.AvailabilityPlan;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
@@ -40,7 +41,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A suite file: combinations of systems, workloads and faults. The fields are documented in
-/// `docs/how-to/nightly.md`.
+/// `docs/reference/suite-file.md`.
 ///
 /// @param text the whole file
 /// @param deployment the one that replaces that of the file
@@ -169,12 +170,14 @@ public record Suite(
     return List.copyOf(cells);
   }
 
-  /// Returns a cell for each cluster that has a minority to lose, unless it has a hunt, which
+  /// Returns a cell for each cluster that has a minority to lose, unless it has a real hunt, which
   /// begins with such a run.
   private static List<Cell> availability(Set<Cell> cells) {
     Set<ClusterPlan> covered =
         cells.stream()
-            .filter(cell -> cell.mixes().contains(Cell.Mix.HUNT))
+            .filter(cell ->
+                cell.mixes().contains(Cell.Mix.HUNT)
+                    && !cell.cluster().deployment().has(Guarantee.VIRTUAL_TIME))
             .map(Cell::cluster)
             .collect(Collectors.toCollection(HashSet::new));
     List<Cell> added = new ArrayList<>();

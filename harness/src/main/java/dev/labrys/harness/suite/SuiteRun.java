@@ -1,11 +1,11 @@
 package dev.labrys.harness.suite;
 
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.harness.campaign.Deadline;
 import dev.labrys.harness.campaign.Finding;
 import dev.labrys.harness.campaign.Monitor;
 import dev.labrys.harness.campaign.RunExecutor;
 import dev.labrys.harness.campaign.Shard;
-import dev.labrys.harness.campaign.Tally;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.results.Night;
 import dev.labrys.harness.results.Nights;
@@ -14,6 +14,7 @@ import dev.labrys.harness.results.Part;
 import dev.labrys.harness.results.Results;
 import dev.labrys.harness.results.ResultsFolder;
 import dev.labrys.history.Seed;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -98,15 +99,18 @@ public final class SuiteRun {
         resumed.isPresent() ? resumed.get().folder() : ResultsFolder.create(options.out(), origin);
     try {
       for (Cell cell : cells) {
-        Tally tally =
-            before
-                .flatMap(results -> results.part(cell.label()))
-                .map(Part::tally)
-                .orElse(Tally.EMPTY);
+
         RunExecutor executor =
             new RunExecutor(folder.runs(), drivers, cell.cluster().withFirstAlternatives(), 1)
                 .endingAtViolation(cell.goal().expectsViolation());
-        runs.add(new CellRun(suite, cell, seed, tally, executor, monitor));
+        runs.add(
+            new CellRun(
+                suite,
+                cell,
+                seed,
+                before.flatMap(results -> results.part(cell.label())),
+                executor,
+                monitor));
       }
     } finally {
       if (runs.size() < cells.size() && resumed.isEmpty()) {
@@ -166,8 +170,11 @@ public final class SuiteRun {
             .orElse(command)
             .or(() -> hasFailed);
     try (FileChannel lock =
-        FileChannel.open(
-            folder.path().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            FileChannel.open(
+                folder.path().resolve("lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE);
+        Closeable _ = monitor.show(this::status)) {
       if (lock.tryLock() == null) {
         throw new IOException("another process is running the suite in " + folder.path());
       }
@@ -182,6 +189,14 @@ public final class SuiteRun {
       runs.forEach(CellRun::finish);
       return results(!deadline.isInterrupted());
     }
+  }
+
+  private String status() {
+    List<Part> parts = results().parts();
+    return "%d of %s have run"
+        .formatted(
+            parts.stream().filter(part -> part.tally().runs() > 0).count(),
+            CheckResult.count(parts.size(), "combination"));
   }
 
   private void takeTurns(Turns turns, Deadline deadline) throws IOException {
@@ -234,7 +249,7 @@ public final class SuiteRun {
     }
     if (!part.outcome().equals(before)
         || System.nanoTime() - lastSaveNanos >= SAVE_INTERVAL_NANOS) {
-      monitor.log("%s: %s (%s)".formatted(part.label(), part.outcome(), part.tally().describe()));
+      monitor.log("%s: %s (%s)".formatted(part.label(), part.outcome(), part.describe()));
       save();
     }
   }

@@ -62,7 +62,7 @@ final class MutantsRun implements Callable<Integer> {
   private Deployment deployment = Deployment.SIMULATION;
 
   @Option(
-      names = "--for",
+      names = "--time",
       paramLabel = "TIME",
       converter = DurationArgument.class,
       defaultValue = "30s",

@@ -199,7 +199,7 @@ final class LabTest {
             source -> source.replace("entry.Command, applied}", "entry.Command, applied + 1}")));
 
     CommandLineResult hunt =
-        labrys(tree, "hunt . --seed 1 --runs 5 --for 10m --fail-fast --no-shrink --parallel 1");
+        labrys(tree, "hunt . --seed 1 --runs 5 --time 10m --fail-fast --no-shrink --parallel 1");
 
     assertThat(hunt.out())
         .contains("applied entry 2 after entry 0; sent by raft.go:", "| applyCh <- ApplyMsg{");

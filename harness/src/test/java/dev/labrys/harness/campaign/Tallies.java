@@ -72,7 +72,8 @@ public final class Tallies {
               CrashPointCoverage.NONE,
               0,
               0,
-              List.of()));
+              List.of(),
+              Performance.NONE));
     }
   }
 

@@ -46,7 +46,7 @@ final class CommandExamplesTest {
   void rejectsUnknownCommandsAndOptions() {
     String document =
         """
-        Try `labrys replay`, `labrys hunt --for TIME` or `labrys hnut`.
+        Try `labrys replay`, `labrys hunt --time TIME` or `labrys hnut`.
         $ ./labrys suite run mine.yaml \\
           --bugdet 1h | less
         labrys run etcd # with the defaults

@@ -4,9 +4,12 @@ import static dev.labrys.harness.cli.GeneratedPage.row;
 import static dev.labrys.harness.cli.GeneratedPage.tableHead;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.cli.terminal.Terminal;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,15 +34,32 @@ final class CommandReferenceTest {
     assertThat(root.commandLine().getHelp().subcommands().keySet()).hasSizeLessThanOrEqualTo(15);
   }
 
-  /// Hidden commands and options count too, and an inherited option counts once.
   @Test
-  void hasFewOptions() {
+  void hasFewVisibleOptions() {
     assertThat(
             commands(root)
+                .filter(command -> !command.usageMessage().hidden())
                 .flatMap(command -> command.options().stream())
-                .filter(option -> !option.inherited())
-                .count())
-        .isLessThan(114);
+                .filter(option -> !option.hidden())
+                .map(OptionSpec::longestName)
+                .distinct())
+        .hasSizeLessThanOrEqualTo(50);
+  }
+
+  @Test
+  void shortHelpFitsOnOneScreen() {
+    assertThat(commands(root))
+        .allSatisfy(command -> {
+          String[] arguments =
+              (command.qualifiedName() + " -h").substring("labrys ".length()).split(" ");
+          assertThat(
+                  CommandLineResult.withEnvironment(Path.of(""), Map.of("COLUMNS", "80"), arguments)
+                      .out()
+                      .lines())
+              .as(command.qualifiedName())
+              .hasSizeBetween(3, 24)
+              .allMatch(line -> line.length() <= 80);
+        });
   }
 
   @Test
@@ -108,6 +128,7 @@ final class CommandReferenceTest {
 
   private static String description(ArgSpec argument) {
     return prose(argument.description())
+        + (argument.hidden() ? " Not listed by `--help`." : "")
         + (argument.isOption() && argument.required() ? " Required." : "")
         + (argument.scopeType() == CommandLine.ScopeType.INHERIT
             ? " Subcommands accept it too."

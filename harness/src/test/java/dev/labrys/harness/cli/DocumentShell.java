@@ -85,7 +85,8 @@ final class DocumentShell {
       case "labrys", "./labrys" ->
           lastExitCode =
               Labrys.run(
-                  CommandLineResult.terminal(directory, input, out, err),
+                  CommandLineResult.terminal(directory, input, out, err)
+                      .withEnvironment(Map.of("COLUMNS", "100")),
                   arguments.toArray(String[]::new));
       case "echo" -> {
         String text = String.join(" ", arguments).replace("$?", Integer.toString(lastExitCode));

@@ -24,7 +24,7 @@ final class EtcdRaftHuntTest {
 
   private CommandLineResult hunt(String options) {
 
-    String command = "hunt etcd-raft --nodes 3 --seed 1" + " --parallel 1 --for 4m ";
+    String command = "hunt etcd-raft --nodes 3 --seed 1" + " --parallel 1 --time 4m ";
     return CommandLineResult.in(folder, (command + options).split(" "));
   }
 
@@ -33,7 +33,7 @@ final class EtcdRaftHuntTest {
     CommandLineResult hunt = hunt("--runs 8");
 
     assertThat(hunt.exitCode()).as(hunt.out() + hunt.err()).isZero();
-    assertThat(hunt.out()).startsWith("NOTHING FOUND  in 8 runs");
+    assertThat(hunt.out()).startsWith("VALID  no findings in 8 runs");
   }
 
   @Test
@@ -79,7 +79,7 @@ final class EtcdRaftHuntTest {
 
     CommandLineResult replay = CommandLineResult.in(folder, "replay", "test.json", "--trust");
 
-    assertThat(replay.out()).as(replay.toString()).contains("NO VERDICT", "own finding occurred");
+    assertThat(replay.out()).as(replay.toString()).contains("INCONCLUSIVE", "own finding occurred");
   }
 
   @Test

@@ -30,7 +30,7 @@ final class LabrysTest {
 
     assertThat(result.exitCode()).isZero();
     assertThat(result.out())
-        .containsSubsequence("Test a system:", "  hunt ", "Work with histories:", "  check ");
+        .containsSubsequence("Test a system:", "  hunt ", "Work with results:", "  check ");
     assertThat(commands)
         .contains("hunt")
         .allMatch(name -> result.out().contains("\n  " + name + " "));
@@ -85,7 +85,7 @@ final class LabrysTest {
     CommandLineResult result = CommandLineResult.in(HERE);
 
     assertThat(result.exitCode()).isEqualTo(64);
-    assertThat(result.err()).contains("check, convert", "labrys --help");
+    assertThat(result.err()).contains("run, replay", "labrys --help");
     assertThat(result.out()).isEmpty();
   }
 

@@ -52,7 +52,7 @@ final class MaelstromRunTest {
     CommandLineResult result = run("python3 {here}/single_copy.py stale-reads");
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
-    assertThat(result.out()).startsWith("INVALID");
+    assertThat(result.out()).contains("\nINVALID  ");
   }
 
   @Test

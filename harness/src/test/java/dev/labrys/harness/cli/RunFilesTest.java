@@ -3,6 +3,7 @@ package dev.labrys.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.harness.cli.terminal.CommandLineResult;
+import dev.labrys.harness.experiment.store.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ final class RunFilesTest {
         CommandLineResult.in(
             folder, "run --deploy simulation -w register -f none -t 1s --seed 1".split(" ", -1));
     assertThat(made.exitCode()).as(made.err()).isZero();
-    try (Stream<Path> runs = Files.list(folder.resolve("runs"))) {
+    try (Stream<Path> runs = Files.list(folder.resolve("runs")).filter(RunFolder::isRunFolder)) {
       return runs.findFirst().orElseThrow();
     }
   }

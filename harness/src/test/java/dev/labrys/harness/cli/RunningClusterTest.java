@@ -101,7 +101,7 @@ final class RunningClusterTest {
           .as(right.err())
           .startsWith("VALID  register on 3 nodes of etcd in the running cluster hosts")
           .contains("1 isolate, 1 kill, 1 pause", "every fault was injected");
-      assertThat(wrong.out()).startsWith("INVALID");
+      assertThat(wrong.out()).contains("\nINVALID  ");
       assertThat(hosts.packetRules().values()).allMatch(String::isEmpty);
       assertThat(timers()).isEmpty();
       // Only the original key and the released claim remain.

@@ -3,6 +3,7 @@ package dev.labrys.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.harness.cli.terminal.CommandLineResult;
+import dev.labrys.harness.experiment.store.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ final class SabotagedRaftTest {
   private Path firstIn(String directory) throws IOException {
     try (Stream<Path> files = Files.list(folder.resolve(directory))) {
       return files
-          .filter(file -> !file.getFileName().toString().startsWith("."))
+          .filter(file -> RunFolder.isRunFolder(file) || file.toString().endsWith(".json"))
           .sorted()
           .findFirst()
           .orElseThrow();

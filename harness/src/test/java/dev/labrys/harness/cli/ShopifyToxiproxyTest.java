@@ -10,6 +10,8 @@ import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.cli.terminal.ExitCode;
+import dev.labrys.harness.experiment.store.RunSignature;
+import dev.labrys.harness.experiment.store.RunStore;
 import dev.labrys.raft.node.NodeMain;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
@@ -135,6 +137,9 @@ final class ShopifyToxiproxyTest {
         .containsPattern("faults +verified: \\d isolate")
         .contains("invariants checked: Election Safety");
 
+    assertThat(RunStore.list(folder.resolve("runs")))
+        .singleElement()
+        .matches(RunSignature::isValid);
     assertThat(new ContainerLeftovers(engine).find(CleanupScope.ALL))
         .noneMatch(name -> name.contains("toxiproxy"));
   }

@@ -154,12 +154,12 @@ final class SimulatedBinariesTest {
     Files.writeString(
         folder.resolve("store.yaml"), "refused-calls: [memfd_create]\n", StandardOpenOption.APPEND);
 
-    assertThat(simulate(RUN + " --set behavior=refused-call").out()).startsWith("INVALID");
+    assertThat(simulate(RUN + " --set behavior=refused-call").out()).contains("\nINVALID  ");
   }
 
   @Test
   void gapDoesNotExcuseACrashThatPrecedesIt() {
-    assertThat(simulate(RUN + " --set behavior=crash-handler").out()).startsWith("INVALID");
+    assertThat(simulate(RUN + " --set behavior=crash-handler").out()).contains("\nINVALID  ");
   }
 
   @Test
@@ -210,7 +210,7 @@ final class SimulatedBinariesTest {
                     "run etcd --nodes 3 --time 7s --rate 50 --workload register --faults ./plan"
                         + " --set reads=local")
                 .out())
-        .startsWith("INVALID");
+        .contains("\nINVALID  ");
   }
 
   @Test

@@ -108,7 +108,7 @@ final class SimulatedSystemFileTest {
             + " self.emit('oops'))");
 
     CommandLineResult result =
-        labrys(4, "hunt " + FILE + " --runs 4 --nodes 3 --parallel 1 --seed 1 --for 10m");
+        labrys(4, "hunt " + FILE + " --runs 4 --nodes 3 --parallel 1 --seed 1 --time 10m");
 
     assertThat(result.out())
         .containsPattern("\\d valid")

@@ -81,7 +81,7 @@ final class SystemFileRunTest {
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
     // Two thirds of the clients ask another node first, but only n1 serves them.
-    assertThat(result.out()).startsWith("INVALID").doesNotContainPattern("(by|through) n[23]");
+    assertThat(result.out()).contains("\nINVALID  ").doesNotContainPattern("(by|through) n[23]");
   }
 
   @Test
@@ -151,7 +151,7 @@ final class SystemFileRunTest {
     Files.writeString(folder.resolve("faults"), "500ms..1s power-loss:target=n1\n");
 
     assertThat(run().out())
-        .startsWith("INVALID")
+        .contains("\nINVALID  ")
         .contains("n3 logged a crash: FATAL lost an entry");
   }
 
@@ -162,7 +162,7 @@ final class SystemFileRunTest {
     Files.writeString(
         folder.resolve("faults"), "500ms..1s corrupt:target=n2,file=log,how=bit-flip\n");
 
-    assertThat(run().out()).startsWith("INVALID").contains("n3 crashed with exit code 1");
+    assertThat(run().out()).contains("\nINVALID  ").contains("n3 crashed with exit code 1");
   }
 
   @Test
@@ -182,7 +182,7 @@ final class SystemFileRunTest {
 
     assertThat(result.out())
         .as(result.err())
-        .startsWith("INVALID")
+        .contains("\nINVALID  ")
         .containsPattern("the state machines of n. and n. differ after entry 7");
   }
 
@@ -245,7 +245,7 @@ final class SystemFileRunTest {
     assertThat(correct.out()).as(correct.err()).startsWith("VALID");
     assertThat(broken.out())
         .as(broken.err())
-        .startsWith("INVALID")
+        .contains("\nINVALID  ")
         .containsPattern("invalid +linearizable");
   }
 
@@ -329,7 +329,7 @@ final class SystemFileRunTest {
 
     assertThat(result.out())
         .as(result.err())
-        .startsWith("INVALID")
+        .contains("\nINVALID  ")
         .contains(
             "n1 logged a crash: I lost my data", "mystore 4.7", "the log of n1 exceeded 32 MiB");
   }

@@ -12,10 +12,12 @@ import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.harness.campaign.Goal;
 import dev.labrys.harness.campaign.Monitor;
+import dev.labrys.harness.campaign.Performance;
 import dev.labrys.harness.campaign.Shard;
 import dev.labrys.harness.campaign.Statistics;
 import dev.labrys.harness.campaign.Tallies;
 import dev.labrys.harness.campaign.Tally;
+import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.report.Summary.Novelty;
 import dev.labrys.harness.report.SummaryText;
@@ -32,6 +34,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the reports on generated nights.
 final class SummaryTest {
@@ -148,13 +152,14 @@ final class SummaryTest {
 
     List<String> screen =
         new SummaryText(summarize(tally))
-            .terminal("index.html")
+            .terminal("index.html", new Layout.Style(100, false, false))
+            .toString()
             .lines()
-            .dropWhile(line -> !line.startsWith("FAILS"))
+            .dropWhile(line -> !line.startsWith("INVALID"))
             .toList();
 
-    assertThat(screen).hasSizeLessThan(24).contains("  and 36 more findings");
-    assertThat(screen.get(1)).contains("lost write");
+    assertThat(screen).hasSizeLessThan(24).anyMatch(line -> line.contains("38 more"));
+    assertThat(screen.get(2)).contains("Lost write");
     assertThat(screen.getLast()).contains("suite accept lost-write-");
   }
 
@@ -162,7 +167,7 @@ final class SummaryTest {
   void unfinishedNightHasFailingReports() throws IOException {
     Path folder = write(night(0, Optional.empty(), false, Tallies.of(Status.VALID, "1")));
 
-    assertThat(folder.resolve("summary.md")).content().contains("NO VERDICT", "has not finished");
+    assertThat(folder.resolve("summary.md")).content().contains("INCONCLUSIVE", "has not finished");
     assertThat(folder.resolve("junit.xml")).content().contains("errors=\"1\"");
   }
 
@@ -209,9 +214,61 @@ final class SummaryTest {
             List.of(),
             List.of(),
             new Statistics(
-                List.of(), 0, 0, 1, Coverage.NONE, CrashPointCoverage.NONE, 0, 0, List.of()));
+                List.of(),
+                0,
+                0,
+                1,
+                Coverage.NONE,
+                CrashPointCoverage.NONE,
+                0,
+                0,
+                List.of(),
+                Performance.NONE));
 
     assertThat(summarize(Tallies.of(Status.VALID, "1").plus(partly)).notes())
         .anyMatch(note -> note.contains("1 valid run did not audit every replica"));
+  }
+
+  private static Tally withLatency(long millis) {
+    Performance speed = new Performance(1, 100, 5, 0, millis * 1_000_000, 100, 1_000_000_000);
+    return Tallies.of(Status.VALID, "1")
+        .plus(
+            new Tally(
+                List.of(),
+                Evidence.NONE,
+                List.of(),
+                List.of(),
+                List.of(),
+                new Statistics(
+                    List.of(),
+                    0,
+                    0,
+                    0,
+                    Coverage.NONE,
+                    CrashPointCoverage.NONE,
+                    0,
+                    0,
+                    List.of(),
+                    speed)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10 12 11 30, true",
+    "10 12 30, false",
+    "10 20 11 30, false",
+    "1 1 1 4, false",
+    "30 30 30 10, false"
+  })
+  void marksOnlyAClearRegression(String latencies, boolean isMarked) throws IOException {
+    Summary summary =
+        summarize(
+            Stream.of(latencies.split(" "))
+                .map(millis -> withLatency(Long.parseLong(millis)))
+                .toArray(Tally[]::new));
+
+    assertThat(summary.changes()).hasSize(isMarked ? 1 : 0);
+    assertThat(summary.headline().startsWith("nothing new since")).isEqualTo(!isMarked);
+    assertThat(summary.status()).isEqualTo(Status.VALID);
   }
 }

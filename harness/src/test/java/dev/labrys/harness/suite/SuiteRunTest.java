@@ -9,7 +9,6 @@ import dev.labrys.harness.campaign.Deadline;
 import dev.labrys.harness.campaign.Monitor;
 import dev.labrys.harness.campaign.RunExecutor;
 import dev.labrys.harness.campaign.RunOutcome;
-import dev.labrys.harness.campaign.Tally;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunStore;
@@ -125,7 +124,7 @@ final class SuiteRunTest {
             suite,
             cell,
             new Seed(1),
-            Tally.EMPTY,
+            Optional.empty(),
             new RunExecutor(out, Samples.DRIVERS, cell.cluster(), 1),
             Monitor.NONE);
     Callable<Void> turn =

@@ -225,13 +225,13 @@ final class SuiteTest {
   }
 
   @Test
-  void eachSystemWithoutAHuntGetsATestOfItsAvailability() {
+  void eachSystemWithoutARealHuntGetsATestOfItsAvailability() {
     String text = TEXT.replace("availability: no", "");
 
     assertThat(suite(text).cells())
         .extracting(cell -> cell.label().faults())
         .containsOnlyOnce("availability");
-    assertThat(suite(text.replace("kill,", "hunt,")).cells())
+    assertThat(suite(text.replace("kill,", "hunt,").replace("simulation", "processes")).cells())
         .extracting(cell -> cell.label().faults())
         .doesNotContain("availability");
   }

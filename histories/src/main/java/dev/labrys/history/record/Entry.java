@@ -68,6 +68,10 @@ public sealed interface Entry {
   /// could not be observed.
   record LinksUsed(List<String> links) implements Entry {}
 
+  /// A simulated server has started without some changes to its files, which a power loss has
+  /// undone.
+  record ChangesLost(String node) implements Entry {}
+
   /// The trigger of a fault has fired, so the node was terminated and restarted.
   record TriggerFired(String node) implements Entry {}
 

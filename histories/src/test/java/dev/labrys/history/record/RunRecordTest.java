@@ -62,6 +62,7 @@ final class RunRecordTest {
           new Entry.ProcessChanged("n1", NodeState.STOPPED),
           new Entry.LinksUsed(List.of("n1>n2")),
           new Entry.TriggerFired("n1"),
+          new Entry.ChangesLost("n1"),
           new Entry.CrashedAfter("n1", "a write to log", "", true),
           new Entry.CrashPointsSeen(List.of("the creation of log")),
           new Entry.Damaged("n1", FaultEffect.CORRUPTS_DATA),

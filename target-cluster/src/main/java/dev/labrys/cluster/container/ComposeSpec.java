@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/// The field `compose` of a system file, which `docs/how-to/compose.md` describes.
+/// The field `compose` of a system file, which `docs/reference/deployments.md` describes.
 ///
 /// @param files the Compose files; later ones override earlier ones
 /// @param omitted the services that are not started

@@ -22,6 +22,9 @@ public final class ExternalCommand {
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
   private static final int TAIL_CHARS = 2_000;
 
+  /// The variable with the secret URL for notifications, which no child inherits.
+  public static final String WEBHOOK_VARIABLE = "LABRYS_WEBHOOK";
+
   /// The size beyond which output is discarded.
   public static final int MAX_OUTPUT_BYTES = 64 << 20;
 
@@ -45,6 +48,8 @@ public final class ExternalCommand {
   /// including servers, which have no timeout.
   public static ProcessBuilder builder(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command);
+    // A node might write its environment to its log.
+    builder.environment().remove(WEBHOOK_VARIABLE);
     builder.environment().put(RunTag.VARIABLE, RunTag.next().text());
     return builder;
   }

@@ -43,9 +43,13 @@ import java.util.function.Function;
 ///
 /// @param checkResults the violations by severity, and then the other results
 /// @param remarks sentences for readers of the report
-/// @param invariants the invariants that the events of the nodes sufficed to check
+/// @param invariants those that the events of the nodes sufficed to check
+/// @param coverage sentences that name the invariants that were checked, and the others
 public record RunCheck(
-    List<CheckResult> checkResults, List<String> remarks, Set<Invariant> invariants) {
+    List<CheckResult> checkResults,
+    List<String> remarks,
+    Set<Invariant> invariants,
+    List<String> coverage) {
   /// The checks that need nothing but the record. To add a check, add it here.
   private static final List<Function<RunRecord, List<CheckResult>>> CHECKS =
       List.of(
@@ -82,7 +86,7 @@ public record RunCheck(
   public static RunCheck of(RunRecord record, Optional<RaftCheck> raft, SearchBudget budget) {
     List<String> remarks = remarks(record.events());
     Trend.of(record).forEach(trend -> remarks.add(trend.remark()));
-    raft.ifPresent(check -> remarks.addAll(check.describeCoverage()));
+
     List<CheckResult> checkResults = new ArrayList<>();
     List<RunHistory.MalformedReply> malformed = record.history().malformed();
     malformed.stream()
@@ -115,7 +119,8 @@ public record RunCheck(
     return new RunCheck(
         Continuation.suspend(checkResults, record.events()),
         remarks,
-        raft.map(RaftCheck::checked).orElse(Set.of()));
+        raft.map(RaftCheck::checked).orElse(Set.of()),
+        raft.map(RaftCheck::describeCoverage).orElse(List.of()));
   }
 
   public Conclusion conclusion() {

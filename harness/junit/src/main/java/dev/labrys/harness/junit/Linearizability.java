@@ -4,6 +4,7 @@ import dev.labrys.checker.LinearizabilityChecker;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.model.Model;
 import dev.labrys.checker.result.CheckedHistory;
+import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.VerdictPage;
 import dev.labrys.harness.report.VerdictText;
 import dev.labrys.history.History;
@@ -54,7 +55,7 @@ public final class Linearizability {
     throw new AssertionFailedError(
         "%n%s%n%s"
             .formatted(
-                VerdictText.render(checkedHistory, VerdictText.Color.PLAIN),
+                VerdictText.render(checkedHistory, Layout.Style.PLAIN),
                 writeReport(checkedHistory, testName)));
   }
 

@@ -70,6 +70,6 @@ final class LinearizabilityTest {
             .within(SearchBudget.standard().withTimeout(Duration.ofNanos(1)));
 
     assertThatThrownBy(() -> assertLinearizable(answering(64), shortTimeout))
-        .hasMessageContaining("UNKNOWN");
+        .hasMessageContaining("INCONCLUSIVE");
   }
 }

@@ -35,7 +35,7 @@ record PageSummary(CheckedHistory checkedHistory, Excerpt excerpt) {
             + facts(invalid.effort(), key + procedures(List.of(counterexample.procedure())));
       }
       case Verdict.Undecided undecided ->
-          head("?", "Unknown", undecided.reason())
+          head("?", "Inconclusive", undecided.reason())
               + "<p class=\"next\">Progress: "
               + Html.escape(VerdictText.describeProgress(undecided))
               + ". Next: "
@@ -73,7 +73,7 @@ record PageSummary(CheckedHistory checkedHistory, Excerpt excerpt) {
     return "<dl class=\"facts\">\n"
         + more
         + fact("Operations", number(effort.operations()))
-        + fact("Partitions", number(effort.partitions()))
+        + fact("Independent parts", number(effort.partitions()))
         + fact("Configurations", number(effort.configurations()))
         + fact("Check time", Html.duration(effort.nanos()))
         + "</dl>\n"

@@ -8,7 +8,6 @@ import java.io.OutputStream;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -100,10 +99,6 @@ public final class RunPage {
   }
 
   static String word(RunReport report) {
-    return word(report.conclusion().status());
-  }
-
-  static String word(Status status) {
-    return status.name().toLowerCase(Locale.ROOT);
+    return report.conclusion().status().word();
   }
 }

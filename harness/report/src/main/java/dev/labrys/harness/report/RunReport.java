@@ -76,7 +76,9 @@ public record RunReport(
         new Setup(
             setup.configuration(),
             setup.versions(),
-            Stream.concat(setup.remarks().stream(), Stream.of(remark)).toList());
+            Stream.concat(setup.remarks().stream(), Stream.of(remark)).toList(),
+            setup.invariants(),
+            setup.coverage());
     return new RunReport(
         run,
         conclusion,
@@ -101,6 +103,16 @@ public record RunReport(
                 .filter(each -> each.callTime() < audit.fromNanos())
                 .toList()),
         run.rate());
+  }
+
+  /// Returns how many terms had a leader during the load, not counting the first.
+  public long failovers() {
+    return leaderTerms.stream()
+        .filter(term -> term.interval().fromNanos() < audit.fromNanos())
+        .mapToLong(LeaderTerm::term)
+        .distinct()
+        .skip(1)
+        .count();
   }
 
   /// Returns the time for which the load ran.
@@ -248,8 +260,9 @@ public record RunReport(
   ///
   /// @param fromNanos the time at which it began; [#NEVER] if the run ended before it
   /// @param losses the acknowledged writes that it did not find
-  public record Audit(long fromNanos, List<Loss> losses) {
-    public static final Audit NONE = new Audit(NEVER, List.of());
+  /// @param coversAllReplicas whether it has examined the data of each node
+  public record Audit(long fromNanos, List<Loss> losses, boolean coversAllReplicas) {
+    public static final Audit NONE = new Audit(NEVER, List.of(), false);
 
     public Audit {
       losses = List.copyOf(losses);
@@ -279,6 +292,10 @@ public record RunReport(
       recoveries = List.copyOf(recoveries);
     }
 
+    public Optional<Recovery> slowestRecovery() {
+      return recoveries.stream().max(Comparator.comparingLong(Recovery::nanos));
+    }
+
     /// Returns the longest outage, if there was any.
     public Optional<Interval> longestOutage() {
       return outages.stream().max(Comparator.comparingLong(Interval::nanos));
@@ -290,7 +307,12 @@ public record RunReport(
   /// @param fault the index of the fault in [RunReport#faults]
   /// @param nanos the longer of the times from its injection and from its healing to the first
   ///   successful write, or [#NEVER]
-  public record Recovery(int fault, long nanos) {}
+  /// @param isCutShort whether the next fault began first, so that the time is only a lower bound
+  public record Recovery(int fault, long nanos, boolean isCutShort) {
+    public Recovery(int fault, long nanos) {
+      this(fault, nanos, false);
+    }
+  }
 
   /// The stalls of the host machine.
   ///
@@ -307,11 +329,26 @@ public record RunReport(
   /// @param configuration every effective option, in display order
   /// @param versions the versions of all programs involved
   /// @param remarks notes for the reader, such as warnings
-  public record Setup(List<Setting> configuration, List<Setting> versions, List<String> remarks) {
+  /// @param invariants the number of Raft's invariants that were checked
+  /// @param coverage sentences that name those invariants, and the others
+  public record Setup(
+      List<Setting> configuration,
+      List<Setting> versions,
+      List<String> remarks,
+      int invariants,
+      List<String> coverage) {
+    public Setup(List<Setting> configuration, List<Setting> versions, List<String> remarks) {
+      this(configuration, versions, remarks, 0, List.of());
+    }
+
     public Setup {
       configuration = List.copyOf(configuration);
       versions = List.copyOf(versions);
       remarks = List.copyOf(remarks);
+    }
+
+    public List<String> allRemarks() {
+      return Stream.concat(remarks.stream(), coverage.stream()).toList();
     }
   }
 

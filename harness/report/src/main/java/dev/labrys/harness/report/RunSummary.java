@@ -61,7 +61,9 @@ record RunSummary(RunReport report) {
     String details =
         Stream.concat(
                 story.violation().details().stream(),
-                story.notes().stream().filter(note -> story.steps().isEmpty()))
+                Stream.concat(
+                    story.hints().stream(),
+                    story.allNotes().stream().filter(note -> story.steps().isEmpty())))
             .limit(MAX_REASONS)
             .map(RunSummary::escape)
             .collect(Collectors.joining("\n"));
@@ -89,9 +91,7 @@ record RunSummary(RunReport report) {
     return switch (status) {
       case VALID -> "✓";
       case INVALID -> "✗";
-      case UNKNOWN -> "?";
-      case VACUOUS -> "∅";
-      case INCONCLUSIVE -> "!";
+      case UNKNOWN, VACUOUS, INCONCLUSIVE -> "?";
     };
   }
 
@@ -228,7 +228,7 @@ record RunSummary(RunReport report) {
   }
 
   private String remarks() {
-    List<String> remarks = report.setup().remarks();
+    List<String> remarks = report.setup().allRemarks();
     return remarks.isEmpty() ? "" : "<h3>Notes</h3>\n" + list("remarks", remarks);
   }
 

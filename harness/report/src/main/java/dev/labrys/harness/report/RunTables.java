@@ -12,10 +12,10 @@ import dev.labrys.harness.report.RunReport.Fault;
 import dev.labrys.harness.report.RunReport.FaultOutcome;
 import dev.labrys.harness.report.RunReport.Recovery;
 import dev.labrys.history.Interval;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -26,9 +26,6 @@ record RunTables(RunReport report) {
   private static final int TEXT_LIMIT = 300;
   private static final int REASON_LIMIT = 2000;
   private static final int MAX_ROWS = 1000;
-
-  /// The duration of a recovery that was not measured.
-  private static final long UNKNOWN = -1;
 
   String checkResults() {
     StringBuilder rows = new StringBuilder();
@@ -75,8 +72,8 @@ record RunTables(RunReport report) {
   }
 
   String faults() {
-    Map<Integer, Long> recoveries = new TreeMap<>();
-    report.availability().recoveries().forEach(each -> recoveries.put(each.fault(), each.nanos()));
+    Map<Integer, Recovery> recoveries = new TreeMap<>();
+    report.availability().recoveries().forEach(each -> recoveries.put(each.fault(), each));
     StringBuilder rows = new StringBuilder();
     List<Fault> faults = report.faults();
     for (int i = 0; i < Math.min(faults.size(), MAX_ROWS); i++) {
@@ -100,7 +97,7 @@ record RunTables(RunReport report) {
         + more;
   }
 
-  private static String fault(int index, Fault fault, Map<Integer, Long> recoveries) {
+  private static String fault(int index, Fault fault, Map<Integer, Recovery> recoveries) {
     boolean wasApplied =
         fault.outcome() == FaultOutcome.HEALED || fault.outcome() == FaultOutcome.LASTED;
     String outcome = fault.outcome().name().toLowerCase(Locale.ROOT);
@@ -116,7 +113,7 @@ record RunTables(RunReport report) {
             time(fault.activeNanos()),
             time(fault.healingNanos()),
             time(fault.healedNanos()),
-            recovery(recoveries.getOrDefault(index, UNKNOWN)),
+            Optional.ofNullable(recoveries.get(index)).map(RunTables::recovery).orElse(number("")),
             wasApplied ? "outcome" : "outcome trouble",
             outcome,
             reason);
@@ -127,12 +124,15 @@ record RunTables(RunReport report) {
         .formatted(nanos, nanos == RunReport.NEVER ? "–" : Seconds.format(nanos, 3));
   }
 
-  private static String recovery(long nanos) {
-    if (nanos == UNKNOWN) {
-      return number("");
-    }
+  private static String recovery(Recovery recovery) {
     return "<td class=\"number\" data-sort=\"%d\">%s</td>"
-        .formatted(nanos, nanos == RunReport.NEVER ? "never" : duration(nanos));
+        .formatted(recovery.nanos(), describe(recovery));
+  }
+
+  private static String describe(Recovery recovery) {
+    return recovery.nanos() == RunReport.NEVER
+        ? "never"
+        : (recovery.isCutShort() ? "at least " : "") + duration(recovery.nanos());
   }
 
   String availability() {
@@ -158,11 +158,9 @@ record RunTables(RunReport report) {
   }
 
   private String slowestRecovery(Availability measured) {
-    return measured.recoveries().stream()
-        .max(Comparator.comparingLong(Recovery::nanos))
-        .map(slowest ->
-            (slowest.nanos() == RunReport.NEVER ? "never" : duration(slowest.nanos()))
-                + faultSuffix(slowest))
+    return measured
+        .slowestRecovery()
+        .map(slowest -> describe(slowest) + faultSuffix(slowest))
         .orElse("not measured");
   }
 

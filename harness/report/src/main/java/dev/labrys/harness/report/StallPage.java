@@ -47,7 +47,7 @@ public record StallPage(
     FILE.write(
         Map.of(
             "kind",
-            RunPage.word(status),
+            status.word(),
             "verdict",
             Html.escape(verdict),
             "headline",

@@ -2,6 +2,7 @@ package dev.labrys.harness.report;
 
 import dev.labrys.checker.result.Violation;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,13 +14,17 @@ import java.util.stream.Stream;
 /// @param indexes the log indexes that are shown, in ascending order; empty if logs are not known
 /// @param steps the steps in order, including the [context][Kind#isContext] around them
 /// @param notes further observations, such as the errors that clients got
+/// @param background the settings and tactics of the run, which a terminal omits
+/// @param hints the functions in which the bug may be, the most likely first
 public record Story(
     Violation violation,
     String rule,
     List<Long> indexes,
     List<Step> steps,
     List<Message> messages,
-    List<String> notes) {
+    List<String> notes,
+    List<String> background,
+    List<String> hints) {
   public Story {
     indexes = List.copyOf(indexes);
     steps = List.copyOf(steps);
@@ -57,6 +62,8 @@ public record Story(
   /// @param log what the node has logged at that time
   /// @param omitted the number of messages that were delivered since the previous step
   /// @param replicas the state of each node after the step
+  /// @param exchanges what passes between clients and nodes in this step
+  /// @param origin the earlier step that may have produced the message of this one
   public record Step(
       long nanos,
       long order,
@@ -67,7 +74,18 @@ public record Story(
       long input,
       List<String> log,
       long omitted,
-      List<Replica> replicas) {}
+      List<Replica> replicas,
+      List<Exchange> exchanges,
+      Optional<Origin> origin) {}
+
+  /// A request of a client, or the reply to it.
+  ///
+  /// @param node the node at the other end, or 0 if that is not known or there was no reply
+  public record Exchange(int node, boolean isReply, String label) {}
+
+  /// The earliest step of a node that can have produced a message. A node may queue a reply, and
+  /// send it in a later step.
+  public record Origin(int node, long nanos, long input) {}
 
   /// The state of a node. Numbers are negative if they are not known.
   ///
@@ -75,6 +93,8 @@ public record Story(
   /// @param vote the node that it voted for in its term, or 0 for none
   /// @param voters its configuration; empty unless it differs from the initial one on some node
   /// @param log the term of the entry at each of the story's indexes, [#ABSENT] or [#COMPACTED]
+  /// @param polledNanos when the node last reported its role and term, if polling is their only
+  ///   source
   public record Replica(
       String role,
       long term,
@@ -84,7 +104,8 @@ public record Story(
       long durable,
       long last,
       String voters,
-      List<Long> log) {
+      List<Long> log,
+      long polledNanos) {
     public static final long ABSENT = -1;
     public static final long COMPACTED = -2;
 
@@ -92,7 +113,8 @@ public record Story(
     public String describe() {
       return Stream.of(
               role,
-              ifKnown("term ", term),
+              ifKnown("term ", term)
+                  + (polledNanos < 0 ? "" : " as of " + Seconds.format(polledNanos, 3)),
               vote == 0 ? "no vote" : ifKnown("voted n", vote),
               ifKnown("last ", last),
               durable < last ? ifKnown("durable ", durable) : "",
@@ -128,7 +150,8 @@ public record Story(
 
   /// Returns a story without steps, for a violation whose run could not be repeated.
   public static Story of(Violation violation) {
-    return new Story(violation, "", List.of(), List.of(), List.of(), List.of());
+    return new Story(
+        violation, "", List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
   }
 
   /// Returns this story with further notes.
@@ -139,7 +162,17 @@ public record Story(
         indexes,
         steps,
         messages,
-        Stream.concat(notes.stream(), added.stream()).toList());
+        Stream.concat(notes.stream(), added.stream()).toList(),
+        background,
+        hints);
+  }
+
+  public Story withHints(List<String> functions) {
+    return new Story(violation, rule, indexes, steps, messages, notes, background, functions);
+  }
+
+  public List<String> allNotes() {
+    return Stream.concat(notes.stream(), background.stream()).toList();
   }
 
   /// Returns this story without its context, which is most of its size.
@@ -150,6 +183,8 @@ public record Story(
         indexes,
         steps.stream().filter(step -> !step.kind().isContext()).toList(),
         messages.stream().filter(message -> !message.isContext()).toList(),
-        notes);
+        notes,
+        background,
+        hints);
   }
 }

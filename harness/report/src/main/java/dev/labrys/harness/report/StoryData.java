@@ -7,7 +7,8 @@ import java.util.Locale;
 
 /// Embeds a [Story] in a page, for `story-view.js` to draw.
 record StoryData(JsonGenerator json, JsonArrays arrays) {
-  static final List<String> SCRIPTS = List.of("story-diagram.js", "story-logs.js", "story-view.js");
+  static final List<String> SCRIPTS =
+      List.of("story-labels.js", "story-diagram.js", "story-logs.js", "story-view.js");
 
   private static final int LIMIT = 2_000;
 
@@ -28,7 +29,7 @@ record StoryData(JsonGenerator json, JsonArrays arrays) {
     json.writeStringField("title", DisplayText.sentence(story.violation().describe(), LIMIT));
     json.writeStringField("rule", story.rule());
     arrays.numbers("indexes", story.indexes(), Long::longValue);
-    texts("notes", story.notes());
+    texts("notes", story.allNotes());
     arrays.objects("steps", story.steps(), this::step);
     arrays.objects("messages", story.messages(), this::message);
     json.writeEndObject();
@@ -53,7 +54,14 @@ record StoryData(JsonGenerator json, JsonArrays arrays) {
     json.writeStringField("text", DisplayText.text(step.text(), LIMIT));
     texts("details", step.details());
     texts("log", step.log());
+    arrays.objects("exchanges", step.exchanges(), this::exchange);
     arrays.objects("replicas", step.replicas(), this::replica);
+  }
+
+  private void exchange(Story.Exchange exchange) throws IOException {
+    json.writeNumberField("node", exchange.node());
+    json.writeBooleanField("isReply", exchange.isReply());
+    json.writeStringField("label", DisplayText.text(exchange.label(), LIMIT));
   }
 
   private void replica(Story.Replica replica) throws IOException {

@@ -1,49 +1,79 @@
 package dev.labrys.harness.report;
 
-import java.util.ArrayList;
+import dev.labrys.harness.report.Layout.Tone;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntFunction;
-import java.util.stream.Collectors;
 
 /// Formats a [Story] for a terminal.
 public final class StoryText {
   private static final int LIMIT = 4_000;
   private static final int DETAILS_PER_STEP = 2;
-  private static final String INDENT = " ".repeat(17);
+  private static final String INDENT = " ".repeat(19);
+  private static final int SUMMARY_LIMIT = 340;
   private static final int LOG_LINES = 5;
 
   private final Story story;
-  private final List<String> lines = new ArrayList<>();
+  private final Layout out;
 
-  private StoryText(Story story) {
+  private StoryText(Story story, Layout out) {
+    this.out = out;
     this.story = story.withoutContext();
   }
 
   /// Returns the violation, the steps, and the logs and states at the end.
   public static String of(Story story) {
-    return new StoryText(story).format();
+    return of(story, Layout.Style.PLAIN).toString();
   }
 
-  private String format() {
-    lines.add(DisplayText.sentence(story.violation().describe(), LIMIT));
-    story.violation().details().forEach(detail -> lines.add("    " + detail));
+  public static Layout of(Story story, Layout.Style style) {
+    return new StoryText(story, new Layout(style)).format();
+  }
+
+  /// Adds the few lines with which a failure ends: the violation, and what led to it.
+  public static void summarize(Story story, Layout out) {
+    out.paragraph(Tone.BAD, "  ", DisplayText.sentence(story.violation().describe(), SUMMARY_LIMIT))
+        .blank();
+    List<Story.Step> steps = story.withoutContext().steps();
+    steps.reversed().stream()
+        .filter(step -> step.kind() == Story.Kind.FAULT)
+        .findFirst()
+        .ifPresent(step -> out.field("last fault", brief(step)));
+    steps.reversed().stream()
+        .filter(step -> step.kind() == Story.Kind.VIOLATION && step.input() > 0)
+        .findFirst()
+        .ifPresent(step -> out.field("last step", brief(step)));
+    story.hints().stream().findFirst().ifPresent(hint -> out.field("hint", hint));
+  }
+
+  private static String brief(Story.Step step) {
+    return Seconds.format(step.nanos(), 3)
+        + ": "
+        + DisplayText.text(step.text(), SUMMARY_LIMIT / 2);
+  }
+
+  private Layout format() {
+    out.paragraph(Tone.STRONG, "", DisplayText.sentence(story.violation().describe(), LIMIT));
+    story.violation().details().forEach(detail -> out.paragraph(Tone.NORMAL, "    ", detail));
     if (!story.steps().isEmpty()) {
-      lines.addAll(List.of("Rule: " + story.rule(), ""));
+      out.paragraph(Tone.NORMAL, "Rule: ", story.rule());
+    }
+    story.hints().forEach(hint -> out.paragraph(Tone.NORMAL, "Hint: ", hint));
+    if (!story.steps().isEmpty()) {
+      out.blank();
     }
     for (int i = 0; i < story.steps().size(); i++) {
       addStep(i + 1, story.steps().get(i));
     }
-    if (!story.notes().isEmpty()) {
-      lines.add("");
-      lines.addAll(story.notes());
+    List<String> notes = out.style().isVerbose() ? story.allNotes() : story.notes();
+    if (!notes.isEmpty()) {
+      out.blank();
+      notes.forEach(note -> out.paragraph(Tone.NORMAL, "", note));
     }
     if (!story.steps().isEmpty()) {
       addReplicas(story.steps().getLast().replicas());
     }
-    return lines.stream()
-        .map(line -> DisplayText.text(line.stripTrailing(), LIMIT) + "\n")
-        .collect(Collectors.joining());
+    return out;
   }
 
   private void addStep(int number, Story.Step step) {
@@ -53,16 +83,23 @@ public final class StoryText {
           case REPEATED -> "*";
           case EVENT, FAULT, CONTEXT, OUTPUT -> " ";
         };
-    lines.add(
-        String.format(
-            Locale.ROOT, "%s %2d. %7.3f s  %s", marker, number, step.nanos() / 1e9, step.text()));
+    Tone tone =
+        switch (step.kind()) {
+          case VIOLATION -> Tone.BAD;
+          case FAULT -> Tone.WARNING;
+          case EVENT, REPEATED, CONTEXT, OUTPUT -> Tone.NORMAL;
+        };
+    out.paragraph(
+        tone,
+        String.format(Locale.ROOT, "%s %2d. %7.3f s  ", marker, number, step.nanos() / 1e9),
+        step.text());
     step.details().stream()
         .limit(step.kind() == Story.Kind.VIOLATION ? Long.MAX_VALUE : DETAILS_PER_STEP)
-        .forEach(detail -> lines.add(INDENT + "  " + detail));
+        .forEach(detail -> out.paragraph(Tone.FAINT, INDENT, detail));
     if (step.kind() == Story.Kind.VIOLATION) {
       step.log().stream()
           .skip(Math.max(0, step.log().size() - LOG_LINES))
-          .forEach(line -> lines.add(INDENT + "  log: " + line));
+          .forEach(line -> out.paragraph(Tone.FAINT, INDENT + "log: ", line));
     }
   }
 
@@ -70,19 +107,25 @@ public final class StoryText {
     if (replicas.stream().allMatch(replica -> replica.describe().isEmpty())) {
       return;
     }
-    lines.add("");
-    List<Long> indexes = story.indexes();
-    if (!indexes.isEmpty()) {
-      lines.add("index" + row(column -> " " + indexes.get(column)));
+    out.blank();
+    for (int node = 0; node < replicas.size(); node++) {
+      String state = replicas.get(node).describe();
+      if (!state.isEmpty()) {
+        out.paragraph(Tone.NORMAL, "n%-5d".formatted(node + 1), state);
+      }
     }
+    if (story.indexes().isEmpty()) {
+      return;
+    }
+    out.blank().verbatim(Tone.FAINT, "index" + row(column -> " " + story.indexes().get(column)));
     for (int node = 0; node < replicas.size(); node++) {
       Story.Replica replica = replicas.get(node);
-      String log = row(column -> box(replica, column));
-      lines.add("%-5s%s  %s".formatted("n" + (node + 1), log, replica.describe()));
+      out.verbatim(Tone.NORMAL, "n%-4d".formatted(node + 1) + row(column -> box(replica, column)));
     }
-    if (!indexes.isEmpty()) {
-      lines.add("      Terms of the entries: [up to its commit index] (others) ## in a snapshot");
-    }
+    out.paragraph(
+        Tone.FAINT,
+        "      ",
+        "Terms of the entries: [up to its commit index] (others) ## in a snapshot");
   }
 
   private String row(IntFunction<String> cell) {

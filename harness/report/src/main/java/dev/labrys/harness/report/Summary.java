@@ -4,26 +4,35 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// The results of many runs, worded for people. [SummaryPage] and [SummaryText] render it. Any of
 /// its text may come from nodes, and is untrusted.
 ///
 /// @param title what was tested
-/// @param verdict the status in a word or two
-/// @param headline the number of runs with each outcome
+/// @param headline what was found, and in how many runs
+/// @param changes how a night differs from the one before; empty for a hunt
 /// @param problems what prevents a pass, besides the findings; may have several lines each
 /// @param notes what limits the verdict, the most important first
 /// @param findings the new and severe ones first
+/// @param matrix the combinations of a suite, in one table for each cluster
+/// @param tables further details
 public record Summary(
     String title,
     Status status,
-    String verdict,
     String headline,
+    List<String> changes,
     List<String> problems,
     List<String> notes,
     List<Item> findings,
+    List<Table> matrix,
     List<Table> tables) {
+
+  /// Returns the verdict and the headline as one line.
+  public String line() {
+    return status.word().toUpperCase(Locale.ROOT) + ", " + headline;
+  }
 
   /// Returns the findings that cause the failure.
   public List<Item> failures() {
@@ -44,7 +53,7 @@ public record Summary(
     /// Accepted by an entry of a `known` list.
     KNOWN("known"),
     /// Seen in the previous night only. That does not prove that it is fixed.
-    NOT_REPRODUCED("not reproduced");
+    NOT_REPRODUCED("possibly fixed");
 
     private final String label;
 
@@ -93,8 +102,24 @@ public record Summary(
   public record Source(String file, int line) {}
 
   /// A table of the page. The first cell of each row is its header.
+  ///
+  /// @param isOpen whether it is shown at first, or only its title
   public record Table(
-      String id, String title, String hint, List<String> columns, List<List<Cell>> rows) {}
+      String id,
+      String title,
+      String hint,
+      List<String> columns,
+      List<List<Cell>> rows,
+      boolean isOpen) {
+    public Table(
+        String id, String title, String hint, List<String> columns, List<List<Cell>> rows) {
+      this(id, title, hint, columns, rows, true);
+    }
+
+    public Table folded() {
+      return new Table(id, title, hint, columns, rows, false);
+    }
+  }
 
   /// A cell of a table.
   public sealed interface Cell {}
@@ -109,12 +134,19 @@ public record Summary(
   /// A number.
   public record Count(long value) implements Cell {}
 
-  /// A verdict.
-  public record Badge(Status status, String label, String details) implements Cell {}
+  /// A verdict, and the page that explains it.
+  public record Badge(Status status, String label, String details, Optional<Path> page)
+      implements Cell {}
+
+  /// A measurement in several nights, the oldest first.
+  ///
+  /// @param latest the last value, with its unit
+  public record Sparkline(List<Double> values, String latest, boolean isRegression)
+      implements Cell {}
 
   /// The results of several nights, the oldest first.
   public record Marks(List<Mark> marks) implements Cell {}
 
   /// The result in one night; without a status if there is none.
-  public record Mark(Optional<Status> status, String description) {}
+  public record Mark(Optional<Status> status, String description, Path page) {}
 }

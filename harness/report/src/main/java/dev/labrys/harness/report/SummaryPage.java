@@ -18,10 +18,11 @@ import java.util.stream.Stream;
 /// Renders a [Summary] as a self-contained [HtmlFile].
 ///
 /// @param directory where the page is saved; its links are relative to that
+/// @param index the page that lists all tests
 /// @param attachments further reports, by the text of their links
 /// @param isRunning whether more results will arrive, so that the page reloads itself
 public record SummaryPage(
-    Summary summary, Path directory, Map<String, Path> attachments, boolean isRunning) {
+    Summary summary, Path directory, Path index, Map<String, Path> attachments, boolean isRunning) {
   private static final int MAX_TEXT_LENGTH = 1_000;
   private static final HtmlFile FILE =
       new HtmlFile(
@@ -36,31 +37,69 @@ public record SummaryPage(
 
   /// Writes the page as UTF-8, without closing `out`.
   public void write(OutputStream out) throws IOException {
-    String verdict = isRunning ? "running" : summary.verdict().toLowerCase(Locale.ROOT);
+    String verdict = isRunning ? "running" : summary.status().word();
     StringBuilder findings = new StringBuilder();
     for (int i = 0; i < summary.findings().size(); i++) {
       findings.append(finding("story" + i, summary.findings().get(i)));
     }
     Map<String, String> slots = new HashMap<>();
     slots.put("title", escape(summary.title() + ": " + verdict));
-    slots.put("kind", RunPage.word(summary.status()));
+    slots.put("kind", summary.status().word());
     slots.put("refresh", isRunning ? "<meta http-equiv=\"refresh\" content=\"10\">\n" : "");
+    slots.put("index", link("All tests", index));
+    slots.put("changes", changes());
+    slots.put("matrix", join(summary.matrix(), this::table));
     slots.put("origin", escape(summary.title()));
     slots.put("verdict", escape(verdict));
-    slots.put("headline", escape(summary.headline()));
-    slots.put("problems", list("problems", summary.problems()));
-    slots.put("notes", list("limits", summary.notes()));
+    slots.put("headline", Html.escape(DisplayText.sentence(summary.headline(), MAX_TEXT_LENGTH)));
+    slots.put("problems", isRunning ? "" : list("problems", summary.problems()));
+    slots.put("notes", card("notes", "Limits of this result", list("limits", summary.notes())));
     slots.put(
         "links",
         join(attachments.entrySet(), each -> paragraph(link(each.getKey(), each.getValue()))));
-    slots.put("findings", findings.isEmpty() ? paragraph("None.") : findings.toString());
-    slots.put("tables", join(summary.tables(), SummaryPage::table));
+    slots.put("findings", card("findings", "Findings", findings.toString()));
+    slots.put("tables", join(summary.tables(), this::table));
     FILE.write(slots, out);
+  }
+
+  /// Returns the overview with which the page of a night begins.
+  private String changes() {
+    if (summary.matrix().isEmpty()) {
+      return "";
+    }
+    StringBuilder items = new StringBuilder();
+    for (int i = 0; i < summary.findings().size(); i++) {
+      Summary.Item finding = summary.findings().get(i);
+      items.append(
+          paragraph(
+              "%s <a href=\"#story%d-finding\">%s</a>"
+                  .formatted(pill(finding), i, escape(finding.heading()))));
+    }
+    return card("changes", "What changed", items + list("changes", summary.changes()));
+  }
+
+  private static String card(String id, String title, String html) {
+    return html.isEmpty()
+        ? ""
+        : "<section id=\"%s\" class=\"card\">\n<h2>%s</h2>\n%s</section>\n"
+            .formatted(id, title, html);
+  }
+
+  private static String pill(Summary.Item finding) {
+    String style =
+        finding.novelty().fails()
+            ? "invalid"
+            : finding.novelty() == Summary.Novelty.NOT_REPRODUCED ? "valid" : "";
+    return "<span class=\"pill %s\">%s</span>".formatted(style, finding.novelty());
   }
 
   private String finding(String id, Summary.Item finding) throws IOException {
     Story story = finding.story();
-    StringBuilder body = new StringBuilder(paragraph(escape(story.violation().describe())));
+    StringBuilder body =
+        new StringBuilder(
+            paragraph(
+                Html.escape(DisplayText.sentence(story.violation().describe(), MAX_TEXT_LENGTH))));
+    body.append(join(story.hints(), hint -> paragraph("<b>Hint:</b> " + escape(hint))));
     if (!story.steps().isEmpty()) {
       body.append("<p class=\"rule\"><b>Rule:</b> %s</p>\n".formatted(escape(story.rule())));
       body.append(StoryData.html(id, story));
@@ -77,40 +116,37 @@ public record SummaryPage(
               "To %s it: <code>%s</code>"
                   .formatted(escape(step.purpose()), escape(step.command()))));
     }
-    boolean fails = finding.novelty().fails();
+    boolean isOpen = finding.novelty().fails() && finding.novelty() != Summary.Novelty.AGAIN;
     return """
-    <article class="finding%s">
-    <h3><span class="pill %s">%s</span> %s</h3>
-    %s</article>
+    <details class="finding"%s><summary><h3>%s %s</h3></summary>
+    <div id="%s-finding">%s</div></details>
     """
-        .formatted(
-            fails ? "" : " quiet-finding",
-            fails ? "invalid" : "",
-            finding.novelty(),
-            escape(finding.heading()),
-            body);
+        .formatted(isOpen ? " open" : "", pill(finding), escape(finding.heading()), id, body);
   }
 
   private String link(String text, Path file) {
-    return "<a href=\"%s\">%s</a>"
-        .formatted(escape(directory.relativize(file).toString()), escape(text));
+    return "<a href=\"%s\">%s</a>".formatted(href(file), escape(text));
   }
 
-  private static String table(Summary.Table table) {
+  private String href(Path file) {
+    return escape(directory.relativize(file).toString());
+  }
+
+  private String table(Summary.Table table) {
     if (table.rows().isEmpty()) {
       return "";
     }
     List<Integer> columns = IntStream.range(0, table.columns().size()).boxed().toList();
     return """
-    <section id="%s" class="card" aria-labelledby="%1$s-title">
-    <h2 id="%1$s-title">%2$s</h2>
+    <details id="%s" class="card"%6$s>
+    <summary><h2>%2$s</h2></summary>
     <p class="hint">%3$s</p>
     <div class="scroll"><table>
     <thead><tr>%4$s</tr></thead>
     <tbody>
     %5$s</tbody>
     </table></div>
-    </section>
+    </details>
     """
         .formatted(
             table.id(),
@@ -120,7 +156,8 @@ public record SummaryPage(
             join(
                 table.rows(),
                 row ->
-                    "<tr>%s</tr>\n".formatted(join(columns, column -> cell(table, row, column)))));
+                    "<tr>%s</tr>\n".formatted(join(columns, column -> cell(table, row, column)))),
+            table.isOpen() ? " open" : "");
   }
 
   private static String header(Summary.Table table, int column) {
@@ -130,7 +167,7 @@ public record SummaryPage(
     return "<th scope=\"col\"%s>%s</th>".formatted(isNumber ? " class=\"number\"" : "", title);
   }
 
-  private static String cell(Summary.Table table, List<Summary.Cell> row, int column) {
+  private String cell(Summary.Table table, List<Summary.Cell> row, int column) {
     return switch (row.get(column)) {
       case Summary.Text text when column == 0 ->
           "<th scope=\"row\">%s</th>".formatted(escape(text.text()));
@@ -141,21 +178,44 @@ public record SummaryPage(
                   gap.isEmpty() ? "" : " <span class=\"gap\">%s</span>".formatted(escape(gap)));
       case Summary.Count(long value) ->
           String.format(Locale.ROOT, "<td class=\"number\">%,d</td>", value);
-      case Summary.Badge(Status status, String label, String details) ->
-          "<td data-column=\"%s\"><span class=\"pill %s\">%s</span><br><small>%s</small></td>"
+      case Summary.Badge badge ->
+          "<td data-column=\"%s\"><a class=\"pill %s\"%s>%s</a><br><small>%s</small></td>"
               .formatted(
                   escape(table.columns().get(column)),
-                  RunPage.word(status),
-                  escape(label),
-                  escape(details));
+                  badge.status().word(),
+                  badge.page().map(page -> " href=\"%s\"".formatted(href(page))).orElse(""),
+                  escape(badge.label()),
+                  escape(badge.details()));
+      case Summary.Sparkline line -> sparkline(line);
       case Summary.Marks(List<Summary.Mark> marks) ->
-          "<td><span class=\"marks\">%s</span></td>".formatted(join(marks, SummaryPage::mark));
+          "<td><span class=\"marks\">%s</span></td>".formatted(join(marks, this::mark));
     };
   }
 
-  private static String mark(Summary.Mark mark) {
-    return "<i role=\"img\" class=\"%s\" title=\"%s\" aria-label=\"%2$s\"></i>"
-        .formatted(mark.status().map(RunPage::word).orElse("none"), escape(mark.description()));
+  private String mark(Summary.Mark mark) {
+    return "<a class=\"%s\" title=\"%s\" aria-label=\"%2$s\" href=\"%s\"></a>"
+        .formatted(
+            mark.status().map(Status::word).orElse("none"),
+            escape(mark.description()),
+            href(mark.page()));
+  }
+
+  /// Draws one bar for each night, on a scale that starts at zero.
+  private static String sparkline(Summary.Sparkline line) {
+    double max = line.values().stream().reduce(Double.MIN_VALUE, Math::max);
+    StringBuilder bars = new StringBuilder();
+    for (int i = 0; i < line.values().size(); i++) {
+      long height = Math.max(1, Math.round(20 * line.values().get(i) / max));
+      bars.append(
+          "<rect x=\"%d\" y=\"%d\" width=\"3\" height=\"%d\"/>"
+              .formatted(4 * i, 20 - height, height));
+    }
+    return "<td class=\"trend\"><svg width=\"%d\" height=\"20\" aria-hidden=\"true\">%s</svg> %s%s</td>"
+        .formatted(
+            4 * line.values().size(),
+            bars,
+            escape(line.latest()),
+            line.isRegression() ? " <span class=\"pill invalid\">regression</span>" : "");
   }
 
   private static String list(String kind, List<String> items) {

@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 
 /// Renders a [Summary] for terminals and CI servers.
 public record SummaryText(Summary summary) {
-  /// With these limits, the verdict and everything after it take at most 24 lines.
-  private static final int MAX_FINDINGS = 5;
+  /// With these limits, the verdict and everything after it fit on one screen.
+  private static final int MAX_FINDINGS = 3;
 
-  private static final int MAX_REMARKS = 4;
+  private static final int MAX_REMARKS = 3;
   private static final int MAX_LINE_LENGTH = 200;
 
   /// These keep a job summary below the 1 MiB that GitHub accepts.
@@ -20,59 +20,80 @@ public record SummaryText(Summary summary) {
 
   private static final int MAX_STORY_LENGTH = 12_000;
 
-  /// Returns the story of the first failure or the details of the first problem, and then one
-  /// screen with the verdict, the findings and the next commands.
+  /// Returns one screen with the verdict, the first failure, the other findings and the next
+  /// commands. If a problem takes several lines, those come first.
   ///
   /// @param page the page with everything else
-  public String terminal(String page) {
-    List<String> lines = new ArrayList<>();
+  public Layout terminal(String page, Layout.Style style) {
+    Layout out = new Layout(style);
     Optional<Summary.Item> first = summary.failures().stream().findFirst();
-    first
-        .map(finding -> StoryText.of(finding.story()))
-        .or(() -> summary.problems().stream().findFirst().filter(text -> !brief(text).equals(text)))
-        .ifPresent(text -> lines.add("\n" + text.indent(2)));
-    lines.add(summary.verdict() + "  in " + summary.headline());
-    lines.addAll(
-        limited(
-            summary.findings().stream().map(SummaryText::entry).toList(), MAX_FINDINGS, "finding"));
-    lines.addAll(
-        limited(remarks().map(remark -> "  " + brief(remark)).toList(), MAX_REMARKS, "note"));
-    List<Summary.Step> steps = new ArrayList<>();
-    steps.add(new Summary.Step("summary", page.toString()));
-    first.ifPresent(finding -> steps.addAll(finding.steps()));
-    return String.join("\n", lines) + "\n\n" + steps(steps);
+    summary.problems().stream()
+        .findFirst()
+        .filter(text -> first.isEmpty() && !brief(text).equals(text))
+        .ifPresent(text -> out.text(text).blank());
+    out.verdict(summary.status(), summary.headline()).blank();
+    first.ifPresent(finding -> StoryText.summarize(finding.story(), out));
+    list(
+        out,
+        "finding",
+        summary.findings().stream()
+            .map(finding -> finding.novelty() + ": " + finding.heading())
+            .toList(),
+        MAX_FINDINGS);
+    list(out, "problem", summary.problems(), first.isEmpty() ? MAX_REMARKS : 1);
+    list(out, "change", summary.changes(), first.isEmpty() ? MAX_REMARKS : 1);
+    list(
+        out,
+        "note",
+        summary.notes(),
+        first.isEmpty() ? MAX_REMARKS : summary.findings().size() == 1 ? 2 : 1);
+    out.command("report", page);
+    first.ifPresent(finding -> {
+      // The paths of a night's runs are long, so it leaves the other commands to its page.
+      List<Summary.Step> steps = finding.steps();
+      (summary.matrix().isEmpty() || steps.size() <= 2
+              ? steps
+              : List.of(steps.getFirst(), steps.getLast()))
+          .forEach(step -> out.command(step.purpose(), step.command()));
+    });
+    return out;
   }
 
   /// Returns everything about one finding.
-  public static String explain(Summary.Item finding) {
-    return "%s\n\n%s\n%s\n%s"
-        .formatted(
-            finding.heading(),
-            StoryText.of(finding.story()).indent(2),
-            String.join("\n", finding.details()).indent(2),
-            steps(finding.steps()));
+  public static Layout explain(Summary.Item finding, Layout.Style style) {
+    Layout out =
+        StoryText.of(finding.story(), style)
+            .blank()
+            .paragraph(Layout.Tone.STRONG, "", finding.heading());
+    finding.details().forEach(detail -> out.paragraph(Layout.Tone.NORMAL, "  ", detail));
+    finding.steps().forEach(step -> out.command(step.purpose(), step.command()));
+    return out;
   }
 
-  private static String entry(Summary.Item finding) {
-    return "  %s: %s%s"
-        .formatted(
-            finding.novelty(),
-            brief(finding.heading()),
-            finding.directories().isEmpty() ? "" : "\n    " + finding.directories().getLast());
-  }
-
-  private static String steps(List<Summary.Step> steps) {
-    return steps.stream()
-        .map(step -> "  %-8s %s\n".formatted(step.purpose(), step.command()))
-        .collect(Collectors.joining());
-  }
-
-  private static List<String> limited(List<String> items, int max, String noun) {
-    List<String> shown = new ArrayList<>(items.subList(0, Math.min(max, items.size())));
-    if (items.size() > max) {
-      shown.add("  and " + CheckResult.count((long) items.size() - max, "more " + noun));
+  private static void list(Layout out, String noun, List<String> items, int max) {
+    int shown = out.style().isVerbose() ? items.size() : Math.min(max, items.size());
+    for (int i = 0; i < shown; i++) {
+      String more =
+          i + 1 == shown && shown < items.size()
+              ? " (%s in the report)"
+                  .formatted(CheckResult.count((long) items.size() - shown, "more " + noun))
+              : "";
+      out.field(noun, brief(items.get(i)) + more);
     }
-    return shown;
+  }
+
+  /// Returns a few lines for a chat, without markup.
+  public String message() {
+    return Stream.of(
+            Stream.of("Labrys, " + summary.title(), summary.line()),
+            summary.findings().stream()
+                .filter(finding -> finding.novelty() != Summary.Novelty.KNOWN)
+                .map(finding -> "- %s: %s".formatted(finding.novelty(), finding.heading())),
+            Stream.concat(summary.problems().stream(), summary.changes().stream())
+                .map(text -> "- " + text))
+        .flatMap(lines -> lines.limit(MAX_STORIES))
+        .map(SummaryText::brief)
+        .collect(Collectors.joining("\n"));
   }
 
   private static String brief(String text) {
@@ -80,14 +101,14 @@ public record SummaryText(Summary summary) {
   }
 
   private Stream<String> remarks() {
-    return Stream.concat(summary.problems().stream(), summary.notes().stream());
+    return Stream.of(summary.problems(), summary.changes(), summary.notes()).flatMap(List::stream);
   }
 
-  /// Returns a job summary or chat message.
+  /// Returns a job summary, or the text of an issue.
   public String markdown() {
     StringBuilder text =
         new StringBuilder("## Labrys: %s\n\n".formatted(Markdown.escape(summary.title())));
-    text.append("%s in %s\n\n".formatted(summary.verdict(), Markdown.escape(summary.headline())));
+    text.append(Markdown.escape(summary.line()) + "\n\n");
     remarks().forEach(remark -> text.append("- %s\n".formatted(Markdown.escape(remark))));
     for (int i = 0; i < summary.findings().size(); i++) {
       Summary.Item finding = summary.findings().get(i);
@@ -115,7 +136,7 @@ public record SummaryText(Summary summary) {
             group,
             "verdict",
             JUnitReport.Result.of(summary.status()),
-            summary.verdict() + " in " + summary.headline(),
+            summary.line(),
             remarks().collect(Collectors.joining("\n"))));
     cases.addAll(others);
     for (Summary.Item finding : summary.findings()) {

@@ -55,8 +55,10 @@ public final class VerdictPage {
         Map.of(
             "title",
                 Html.escape(
-                    checkedHistory.word() + ": " + DisplayText.text(checkedHistory.source(), 200)),
-            "kind", checkedHistory.word(),
+                    checkedHistory.status().word()
+                        + ": "
+                        + DisplayText.text(checkedHistory.source(), 200)),
+            "kind", checkedHistory.status().word(),
             "header", summary.header(),
             "stage", stage("<h2 id=\"stagetitle\" class=\"unseen\">Timeline</h2>"),
             "table", summary.table(),

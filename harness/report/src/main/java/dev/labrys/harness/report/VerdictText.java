@@ -2,6 +2,7 @@ package dev.labrys.harness.report;
 
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.result.CheckedHistory;
+import dev.labrys.harness.report.Layout.Tone;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
 import java.util.List;
@@ -14,52 +15,32 @@ public final class VerdictText {
   static final String ADVICE =
       "retry with a larger --timeout or --memory, or use a shorter history or more keys";
 
-  private static final int WIDTH = 100;
+  private static final int MIN_WIDTH = 80;
+  private static final int MAX_WIDTH = 100;
   private static final int MAX_ATTEMPTS = 3;
   private static final int MAX_STEPS = 6;
   private static final int LABEL_LIMIT = 48;
   private static final int STATE_LIMIT = 60;
   private static final int SENTENCE_LIMIT = 2000;
 
-  private final StringBuilder out = new StringBuilder();
-  private final Color color;
+  private final Layout out;
 
-  /// The color support of the terminal.
-  public enum Color {
-    PLAIN,
-    ANSI
+  private VerdictText(Layout out) {
+    this.out = out;
   }
 
-  private enum Tone {
-    GOOD("32;1"),
-    BAD("31;1"),
-    WARNING("33;1"),
-    FAINT("2"),
-    STRONG("1");
-
-    private final String code;
-
-    Tone(String code) {
-      this.code = code;
-    }
-  }
-
-  private VerdictText(Color color) {
-    this.color = color;
-  }
-
-  public static String render(CheckedHistory checkedHistory, Color color) {
-    VerdictText text = new VerdictText(color);
+  public static Layout render(CheckedHistory checkedHistory, Layout.Style style) {
+    VerdictText text = new VerdictText(new Layout(style));
     switch (checkedHistory.verdict()) {
       case Verdict.Valid valid -> text.valid(checkedHistory, valid);
       case Verdict.Invalid invalid -> text.invalid(checkedHistory, invalid);
       case Verdict.Undecided undecided -> text.undecided(checkedHistory, undecided);
     }
-    return text.out.toString();
+    return text.out;
   }
 
   private void valid(CheckedHistory checkedHistory, Verdict.Valid valid) {
-    headline(Tone.GOOD, "VALID", checkedHistory);
+    headline(checkedHistory);
     statistics(
         valid.effort(),
         valid.certificates().stream().map(Verdict.Certificate::procedure).distinct().toList());
@@ -67,9 +48,9 @@ public final class VerdictText {
 
   private void invalid(CheckedHistory checkedHistory, Verdict.Invalid invalid) {
     Verdict.Counterexample counterexample = invalid.counterexample();
-    headline(Tone.BAD, "INVALID", checkedHistory);
+    headline(checkedHistory);
     line("");
-    line("  " + paint(Tone.STRONG, DisplayText.sentence(counterexample.reason(), SENTENCE_LIMIT)));
+    out.paragraph(Tone.STRONG, "  ", DisplayText.sentence(counterexample.reason(), SENTENCE_LIMIT));
     line("");
     if (!counterexample.key().isNil()) {
       line("  key      " + DisplayText.value(counterexample.key(), LABEL_LIMIT));
@@ -84,7 +65,10 @@ public final class VerdictText {
                 ? "  This operation is impossible, regardless of the others:"
                 : "  These %,d operations conflict, regardless of the others:".formatted(count));
     line("");
-    new TextTimeline(counterexample, WIDTH - 2).lines().forEach(row -> line("  " + highlight(row)));
+    new TextTimeline(counterexample, Math.clamp(out.style().width(), MIN_WIDTH, MAX_WIDTH) - 2)
+        .lines()
+        .forEach(row ->
+            out.verbatim(row.contains(TextTimeline.CULPRIT) ? Tone.BAD : Tone.NORMAL, "  " + row));
     evidence(counterexample);
     attempts(counterexample);
     line("");
@@ -101,10 +85,6 @@ public final class VerdictText {
     }
   }
 
-  private String highlight(String row) {
-    return row.contains(TextTimeline.CULPRIT) ? paint(Tone.BAD, row) : row;
-  }
-
   private void attempts(Verdict.Counterexample counterexample) {
     List<Verdict.Attempt> attempts = counterexample.attempts();
     for (int i = 0; i < Math.min(MAX_ATTEMPTS, attempts.size()); i++) {
@@ -119,7 +99,7 @@ public final class VerdictText {
     }
     if (attempts.size() > MAX_ATTEMPTS) {
       line("");
-      line(paint(Tone.FAINT, "  Use --json or --html to see the other orders."));
+      out.paragraph(Tone.FAINT, "  ", "Use --json or --html to see the other orders.");
     }
   }
 
@@ -127,7 +107,7 @@ public final class VerdictText {
     int size = attempt.order().size();
     int first = Math.max(0, size - MAX_STEPS);
     if (first > 0) {
-      line(paint(Tone.FAINT, "      ...  " + DisplayText.count(first, "earlier operation")));
+      out.paragraph(Tone.FAINT, "      ", "...  " + DisplayText.count(first, "earlier operation"));
     }
     step("", "", "", attempt.states().get(first));
     for (int i = first; i < size; i++) {
@@ -139,11 +119,11 @@ public final class VerdictText {
           attempt.states().get(i + 1));
     }
     Operation stuck = attempt.stuck();
-    line(
-        paint(
-            Tone.BAD,
-            "   stuck  %-6s %-36s not possible here"
-                .formatted("p" + stuck.process(), DisplayText.exchange(stuck, 36))));
+    out.paragraph(
+        Tone.BAD,
+        "   ",
+        "stuck  %-6s %-36s not possible here"
+            .formatted("p" + stuck.process(), DisplayText.exchange(stuck, 36)));
   }
 
   private void step(String number, String process, String label, String state) {
@@ -153,14 +133,14 @@ public final class VerdictText {
                 number,
                 process,
                 label,
-                paint(Tone.FAINT, number.isEmpty() ? "state " : "  then "),
+                number.isEmpty() ? "state " : "  then ",
                 DisplayText.text(state, STATE_LIMIT - 14)));
   }
 
   private void undecided(CheckedHistory checkedHistory, Verdict.Undecided undecided) {
-    headline(Tone.WARNING, "UNKNOWN", checkedHistory);
+    headline(checkedHistory);
     line("");
-    line("  " + paint(Tone.STRONG, DisplayText.sentence(undecided.reason(), SENTENCE_LIMIT)));
+    out.paragraph(Tone.STRONG, "  ", DisplayText.sentence(undecided.reason(), SENTENCE_LIMIT));
     line("");
     line("  progress  " + describeProgress(undecided));
     line("  next      " + ADVICE);
@@ -178,13 +158,12 @@ public final class VerdictText {
         key.isNil() ? "" : " of key " + DisplayText.value(key, LABEL_LIMIT));
   }
 
-  private void headline(Tone tone, String word, CheckedHistory checkedHistory) {
-    line(
-        "%s  %s  %s"
-            .formatted(
-                paint(tone, word),
-                DisplayText.text(checkedHistory.source(), LABEL_LIMIT),
-                paint(Tone.FAINT, DisplayText.text(checkedHistory.checker(), LABEL_LIMIT))));
+  private void headline(CheckedHistory checkedHistory) {
+    out.verdict(
+        checkedHistory.status(),
+        DisplayText.text(checkedHistory.source(), LABEL_LIMIT)
+            + "  "
+            + DisplayText.text(checkedHistory.checker(), LABEL_LIMIT));
   }
 
   private void statistics(Verdict.Effort effort, List<String> procedures) {
@@ -192,16 +171,16 @@ public final class VerdictText {
         procedures.isEmpty()
             ? ""
             : ", by " + DisplayText.text(String.join(", ", procedures), LABEL_LIMIT);
-    line(
-        paint(
-            Tone.FAINT,
-            "  %s in %s, %s, %s%s"
-                .formatted(
-                    DisplayText.count(effort.operations(), "operation"),
-                    DisplayText.count(effort.partitions(), "partition"),
-                    DisplayText.count(effort.configurations(), "configuration"),
-                    DisplayText.duration(effort.nanos()),
-                    by)));
+    out.paragraph(
+        Tone.FAINT,
+        "  ",
+        "%s in %s, %s, %s%s"
+            .formatted(
+                DisplayText.count(effort.operations(), "operation"),
+                DisplayText.count(effort.partitions(), "independent part"),
+                DisplayText.count(effort.configurations(), "configuration"),
+                DisplayText.duration(effort.nanos()),
+                by));
   }
 
   private static String describe(Operation operation) {
@@ -214,11 +193,7 @@ public final class VerdictText {
             DisplayText.timestamp(operation.returnTime()));
   }
 
-  private String paint(Tone tone, String text) {
-    return color == Color.ANSI ? "\u001b[" + tone.code + "m" + text + "\u001b[0m" : text;
-  }
-
   private void line(String text) {
-    out.append(text.stripTrailing()).append('\n');
+    out.text(text + "\n");
   }
 }

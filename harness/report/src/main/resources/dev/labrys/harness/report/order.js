@@ -41,7 +41,9 @@ class Order {
     const count = shown.length;
     const latest = new Float64Array(count);
     const sharing = new Int32Array(count);
-    for (let i = count - 1, bound = scene.end; i >= 0; i--) {
+    // Every step must precede the operation at which the order is stuck.
+    const end = this.stuck !== NONE && scene.shows(this.stuck) ? scene.latest(this.stuck) : scene.end;
+    for (let i = count - 1, bound = end; i >= 0; i--) {
       const own = scene.latest(this.steps[shown[i]]);
       sharing[i] = own < bound || i === count - 1 ? 1 : sharing[i + 1] + 1;
       bound = Math.min(bound, own);

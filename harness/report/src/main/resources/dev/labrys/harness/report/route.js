@@ -67,7 +67,7 @@ class RoutePainter {
     if (!scene.shows(order.stuck)) return;
     const { steps, x: positions } = this.view.points;
     const last = positions.length - 1;
-    const x = this.painter.x(Math.max(scene.latest(order.stuck), last < 0 ? -Infinity : positions[last]));
+    const x = this.painter.x(scene.latest(order.stuck));
     const y = this.#pointY(order.stuck);
     ctx.strokeStyle = palette.badEdge;
     ctx.lineWidth = 2;

@@ -25,7 +25,7 @@ function drawLogs(indexes, step, previous, width) {
       if (indexes[i] === replica.commit) svg.append(shape("path", { class: "commit", d: `M${xs[i] + boxWidth} ${y - 3}v${boxHeight + 6}` }));
     });
     y += indexes.length ? boxHeight + 3 : 0;
-    for (const line of wrap(replica.text || "not known", (width - left) / 6.4)) {
+    for (const line of wrap(replica.text || "not known", (width - left) / (replica.role === "leader" ? 7.2 : 6.4))) {
       svg.append(shape("text", { class: "state" + (replica.role === "leader" ? " leader" : ""), x: left, y: y + 13 }, line));
       y += 15;
     }

@@ -59,7 +59,7 @@ class StoryView {
   #list() {
     this.visible = this.story.steps.filter((step) => !step.isContext || this.expanded.has(step));
     this.items = this.visible.map((step) => {
-      const omitted = step.omitted >= MIN_OMITTED && this.expanded.size === 0 ? [element("small", {}, `(after ${plural(step.omitted, "other message")})`)] : [];
+      const omitted = step.omitted >= MIN_OMITTED && this.expanded.size === 0 && this.story.messages.some((message) => !message.isContext) ? [element("small", {}, `(after ${plural(step.omitted, "other message")})`)] : [];
       const tag = TAGS[step.kind] ? [element("b", { className: "tag" }, TAGS[step.kind]), " "] : [];
       const text = step.isContext ? step.text : `${step.number}. ${step.text}`;
       const item = element("li", { className: step.kind, role: "option" }, element("time", {}, seconds(step.nanos)), element("span", {}, ...tag, text, " ", ...omitted));
@@ -71,17 +71,16 @@ class StoryView {
   }
 
   #draw() {
-    const count = this.selected.replicas.length;
-    const gap = Math.max(22, Math.min(104, (this.list.clientWidth * 0.36 - 32) / Math.max(1, count - 1)));
-    const lanes = { count, gap, width: gap * (count - 1) + 32, x: (node) => 16 + gap * (node - 1) };
+    const lanes = new Lanes(this.visible, this.list.clientWidth * 0.52);
     this.list.style.setProperty("--diagram", lanes.width + "px");
-    const rows = this.visible.map((step, i) => ({ step, y: this.items[i].offsetTop + this.items[i].offsetHeight / 2 }));
     const orders = new Set([...this.expanded].map((step) => step.order));
     const messages = this.story.messages.filter((message) => !message.isContext || orders.has(message.sent) || orders.has(message.received));
+    // Messages that begin or end between two steps need room for their labels.
+    this.visible.forEach((step, i) => (this.items[i].style.marginTop = LABEL_HEIGHT * eventsBetween(this.visible[i - 1], step, messages).length + "px"));
+    const rows = this.visible.map((step, i) => ({ step, y: this.items[i].offsetTop + this.items[i].offsetHeight / 2 }));
     this.diagram = new StoryDiagram(rows, messages, lanes, this.list.offsetHeight, (message) => this.#selectMessage(message));
     this.canvas.replaceChildren(this.diagram.svg);
-    const names = this.selected.replicas.map((_, n) => shape("text", { class: "name", x: lanes.x(n + 1), y: 15, "text-anchor": "middle" }, "n" + (n + 1)));
-    this.names.replaceChildren(shape("svg", { width: lanes.width, height: 20 }, ...names));
+    this.names.replaceChildren(lanes.names());
     this.#select(this.selected);
   }
 
@@ -127,8 +126,7 @@ class StoryView {
   /** Returns the story as a standalone image, with the same layout on any screen. */
   #export() {
     const [margin, lineHeight, textWidth, logsWidth] = [16, 17, 560, 440];
-    const count = this.selected.replicas.length;
-    const lanes = { count, gap: 100, width: 100 * (count - 1) + 32, x: (node) => 16 + 100 * (node - 1) };
+    const lanes = new Lanes(this.visible, Infinity);
     const width = lanes.width + textWidth + logsWidth + 4 * margin;
     const svg = shape("svg", { width });
     const write = (style, x, y, text, columns) => {
@@ -144,7 +142,7 @@ class StoryView {
       y = write("prose " + step.kind, lanes.width + 2 * margin, y, `${seconds(step.nanos)} ${step.text}`, textWidth / 7) + 18;
       return { step, y: (start + y) / 2 - 5 - top };
     });
-    for (let node = 1; node <= count; node++) svg.append(shape("text", { class: "name", x: margin + lanes.x(node), y: top - 5, "text-anchor": "middle" }, "n" + node));
+    place(lanes.names(), margin, top - 20);
     place(new StoryDiagram(rows, [...this.diagram.arrows.keys()], lanes, y - top, () => {}).svg, margin, top);
     for (const note of this.story.notes) y = write("prose", margin, y, note, (width - logsWidth) / 7.4);
     const logs = drawLogs(this.story.indexes, this.selected, undefined, logsWidth);

@@ -200,7 +200,7 @@ final class PageInBrowserTest {
   @Test
   void showsVerdictsWithoutACounterexample() throws IOException {
     visit(CheckedHistories.undecided());
-    assertThat(driver.text("h1")).contains("Unknown");
+    assertThat(driver.text("h1")).contains("Inconclusive");
     assertThat(driver.attribute("#steps", "hidden")).isEqualTo("");
     assertThat(driver.hasDrawing("canvas")).isTrue();
 

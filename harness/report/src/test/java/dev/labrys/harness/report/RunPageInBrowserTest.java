@@ -61,7 +61,7 @@ final class RunPageInBrowserTest {
   @Test
   void opensAnEmptyRun() throws IOException {
     visit(RunReports.empty());
-    assertThat(driver.text("h1")).contains("Vacuous");
+    assertThat(driver.text("h1")).contains("Inconclusive");
     assertThat(driver.read("document.getElementById('logs').hidden")).isEqualTo("true");
     key("board", "+");
     key("board", "ArrowRight");

@@ -84,7 +84,7 @@ final class RunPageTest {
             List.of(),
             RunReport.Audit.NONE);
 
-    String word = RunPage.word(status);
+    String word = status.word();
     assertThat(page(report))
         .contains("class=\"" + word + "\"", "<span class=\"pill %s\">%1$s</span>".formatted(word))
         .containsIgnoringCase("because.");
@@ -107,7 +107,7 @@ final class RunPageTest {
     String page = page(RunReports.empty());
 
     assertThat(page)
-        .contains("Vacuous", "No operations were recorded.", "No checkers were run.")
+        .contains("Inconclusive", "No operations were recorded.", "No checkers were run.")
         .contains("No faults were injected.", "not measured", "none set")
         .doesNotContain("id=\"stage\"", "id=\"data\"");
     assertThat(Json.array(data(page, "run").get("functions"))).isEmpty();

@@ -430,46 +430,20 @@ final class RunReports {
   static RunReport withStory(String nodeText) {
     RunReport report = invalid();
     Story.Replica empty =
-        new Story.Replica("follower", 1, 1, 0, 0, -1, 0, "", List.of(Story.Replica.ABSENT));
-    Story.Replica leader = new Story.Replica("leader", 1, 1, 0, 0, -1, 1, "", List.of(1L));
-    Story.Replica follower = new Story.Replica("follower", 1, 1, 1, 0, -1, 1, "", List.of(1L));
+        new Story.Replica("follower", 1, 1, 0, 0, -1, 0, "", List.of(Story.Replica.ABSENT), -1);
+    Story.Replica leader = new Story.Replica("leader", 1, 1, 0, 0, -1, 1, "", List.of(1L), -1);
+    Story.Replica follower = new Story.Replica("follower", 1, 1, 1, 0, -1, 1, "", List.of(1L), -1);
     List<Story.Replica> before = List.of(leader, empty);
     List<Story.Step> steps =
         List.of(
-            new Story.Step(
-                1,
-                2,
-                1,
-                Story.Kind.EVENT,
-                "n1 appends entry 1.",
-                List.of(),
-                0,
-                List.of(),
-                0,
-                before),
-            new Story.Step(
-                2, 3, 2, Story.Kind.OUTPUT, nodeText, List.of(), 0, List.of(), 0, before),
-            new Story.Step(
-                3,
-                4,
-                2,
-                Story.Kind.CONTEXT,
-                "n2 sends a message.",
-                List.of(),
-                0,
-                List.of(),
-                0,
-                before),
-            new Story.Step(
-                4,
+            step(2, 1, Story.Kind.EVENT, "n1 appends entry 1.", before),
+            step(3, 2, Story.Kind.OUTPUT, nodeText, before),
+            step(4, 2, Story.Kind.CONTEXT, "n2 sends a message.", before),
+            step(
                 6,
                 2,
                 Story.Kind.VIOLATION,
                 "n2 commits entry 1. " + nodeText,
-                List.of(nodeText),
-                0,
-                List.of(nodeText),
-                0,
                 List.of(leader, follower)));
     List<Story.Message> messages =
         List.of(
@@ -484,6 +458,25 @@ final class RunReports {
                 List.of(1L),
                 steps,
                 messages,
-                List.of(nodeText))));
+                List.of(nodeText),
+                List.of(),
+                List.of())));
+  }
+
+  private static Story.Step step(
+      long order, int node, Story.Kind kind, String text, List<Story.Replica> replicas) {
+    return new Story.Step(
+        order,
+        order,
+        node,
+        kind,
+        text,
+        List.of(text),
+        0,
+        List.of(text),
+        0,
+        replicas,
+        List.of(),
+        Optional.empty());
   }
 }

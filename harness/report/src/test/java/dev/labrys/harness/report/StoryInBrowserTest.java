@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -117,5 +118,29 @@ final class StoryInBrowserTest {
                 .getDocumentElement()
                 .getTagName())
         .isEqualTo("svg");
+  }
+
+  @Test
+  void inspectorReportsArrowsWithoutRoomForTheirLabels(@TempDir Path own) throws IOException {
+    RunReport report = RunReports.withStory("");
+    Story story = report.stories().getFirst();
+    Story crowded =
+        new Story(
+            story.violation(),
+            story.rule(),
+            story.indexes(),
+            story.steps(),
+            Collections.nCopies(50, story.messages().getFirst()),
+            List.of(),
+            List.of(),
+            List.of());
+
+    try (DiagramInspector inspector = new DiagramInspector(own)) {
+      assertThat(inspector.defects(driver.open(out -> RunPage.write(report, out)))).isEmpty();
+      assertThat(
+              inspector.defects(
+                  driver.open(out -> RunPage.write(report.withStories(List.of(crowded)), out))))
+          .endsWith("arrows have no label");
+    }
   }
 }

@@ -7,7 +7,6 @@ import dev.labrys.checker.Verdict.Contribution;
 import dev.labrys.checker.Verdict.Counterexample;
 import dev.labrys.checker.Verdict.Effort;
 import dev.labrys.checker.result.CheckedHistory;
-import dev.labrys.harness.report.VerdictText.Color;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
 import dev.labrys.history.HistoryBuilder;
@@ -42,8 +41,10 @@ final class VerdictTextTest {
   @Test
   void usesColorOnlyWhenEnabled() {
     assertThat(plain(CheckedHistories.staleRead())).doesNotContain("\u001b");
-    assertThat(VerdictText.render(CheckedHistories.staleRead(), Color.ANSI))
-        .contains("\u001b[31;1mINVALID\u001b[0m");
+    assertThat(
+            VerdictText.render(CheckedHistories.staleRead(), new Layout.Style(100, true, false))
+                .toString())
+        .contains("\u001b[31;1mINVALID  \u001b[0m");
   }
 
   @Test
@@ -73,7 +74,7 @@ final class VerdictTextTest {
   }
 
   private static String plain(CheckedHistory checkedHistory) {
-    return VerdictText.render(checkedHistory, Color.PLAIN);
+    return VerdictText.render(checkedHistory, Layout.Style.PLAIN).toString();
   }
 
   private static CheckedHistory manyLongWrites(int count) {

@@ -12,7 +12,9 @@ import dev.labrys.harness.cli.output.JsonOutput;
 import dev.labrys.harness.cli.output.TextOutput;
 import dev.labrys.harness.cli.output.VerdictCounts;
 import dev.labrys.harness.cli.output.VerdictOutput;
+import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.HistoryFiles;
+import dev.labrys.harness.cli.terminal.LatestRun;
 import dev.labrys.harness.cli.terminal.ProgressLine;
 import dev.labrys.harness.cli.terminal.SizeArgument;
 import dev.labrys.harness.cli.terminal.Terminal;
@@ -38,7 +40,7 @@ import picocli.CommandLine.Spec;
           + " a register or a queue. The formats of 'labrys convert' are detected. For a"
           + " single history, prints the verdict with an explanation. For several, prints"
           + " one line each and exits with the code of the worst result. From worst to best,"
-          + " the results are invalid, error, inconclusive, unknown, vacuous and valid.",
+          + " the results are invalid, error, inconclusive and valid.",
       "",
       "Given a run directory, repeats all checks of that run and rewrites its verdict"
           + " and report. This also works if the run was killed. Given a directory of runs,"
@@ -68,11 +70,12 @@ public final class CheckCommand implements Callable<Integer> {
   private final Terminal terminal;
 
   @Parameters(
-      arity = "1..*",
+      arity = "0..*",
       paramLabel = "FILE",
       description =
           "History files, run directories, - for standard input, or directories to search for"
-              + " *.jsonl, *.edn, *.log and *.txt files, with or without .gz.")
+              + " *.jsonl, *.edn, *.log and *.txt files, with or without .gz. Default: the latest"
+              + " run.")
   private List<String> files = List.of();
 
   @Option(
@@ -111,7 +114,7 @@ public final class CheckCommand implements Callable<Integer> {
       paramLabel = "TIME",
       description =
           "Time limit per history, such as 500ms, 30s or 2m. If it is exceeded, the"
-              + " verdict is unknown. Default: ${DEFAULT-VALUE}.",
+              + " verdict is inconclusive. Default: ${DEFAULT-VALUE}.",
       defaultValue = "1m")
   private Duration timeout = Duration.ZERO;
 
@@ -121,11 +124,12 @@ public final class CheckCommand implements Callable<Integer> {
       converter = SizeArgument.class,
       description =
           "Memory limit for the search, such as 512M or 2G. If it is exceeded, the"
-              + " verdict is unknown. Default: a quarter of the JVM heap.")
+              + " verdict is inconclusive. Default: a quarter of the JVM heap.")
   private @Nullable Long memoryBytes;
 
   @Option(
       names = {"-a", "--algorithm"},
+      hidden = true,
       paramLabel = "NAME",
       description =
           "Algorithm to use: 'auto'; 'generic' for the general-purpose searches only;"
@@ -136,12 +140,13 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Option(
       names = "--threads",
+      hidden = true,
       paramLabel = "N",
       description = "Number of keys to check in parallel. Default: the number of CPUs.")
   private @Nullable Integer threads;
 
   @Option(
-      names = {"-v", "--explain"},
+      names = {"-v", "--verbose"},
       description = "Explain every verdict, even when checking several histories.")
   private boolean explain;
 
@@ -155,7 +160,7 @@ public final class CheckCommand implements Callable<Integer> {
     List<String> lines = new ArrayList<>(List.of(spec.usageMessage().description()));
     lines.addAll(List.of("", "Models, with the input → output of their functions:"));
     for (ModelDescription each : Models.descriptions()) {
-      lines.add("  %-16s %s".formatted(each.name(), each.summary()));
+      lines.add("  %-16s  %s".formatted(each.name(), each.summary()));
       each.functions().forEach(function -> lines.add(" ".repeat(21) + function));
     }
     spec.usageMessage().description(lines.toArray(String[]::new));
@@ -163,6 +168,15 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (explain) {
+      terminal.setVerbose();
+    }
+    if (files.isEmpty() && model != null) {
+      throw CommandFailure.usage("--model needs the FILE of a history");
+    }
+    if (files.isEmpty()) {
+      files = List.of(LatestRun.any(terminal));
+    }
     SearchBudget budget = budget();
     SavedRunChecker runs = new SavedRunChecker(terminal, budget, json, explain);
     List<String> runFolders = model == null ? runs.runs(files) : List.of();

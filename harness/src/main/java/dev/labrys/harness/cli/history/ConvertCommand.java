@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 /// not fit in memory.
 @Command(
     name = "convert",
+    hidden = true,
     header = "Convert a history to another format.",
     description =
         "The supported formats are jsonl (.jsonl), Jepsen's edn (.edn), etcd-log (.log)"

@@ -15,11 +15,13 @@ import dev.labrys.harness.experiment.RunReporter;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.experiment.store.RunStore;
 import dev.labrys.harness.report.RunReport;
+import dev.labrys.harness.results.RunIndex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /// Checks saved runs again, including runs that were killed.
 public final class SavedRunChecker {
@@ -68,15 +70,18 @@ public final class SavedRunChecker {
       try {
         RunFolder folder = new RunFolder(terminal.path(name)).requireFinished();
         RunReport report = RunReporter.check(folder, budget);
+        RunIndex.revise(folder.path(), report);
         progress.clear();
         if (isJson) {
           terminal.print(Files.readString(folder.results()));
         } else {
           Path displayPath = terminal.displayPath(folder.path());
-          terminal.print(
-              runs.size() > 1 && !explain
-                  ? line(displayPath, report)
-                  : RunText.of(report, displayPath));
+          if (runs.size() > 1 && !explain) {
+            terminal.say(line(displayPath, report));
+          } else {
+            terminal.print(
+                RunText.of(report, folder.readExperiment(), displayPath, terminal.style()));
+          }
           if (explain) {
             explain(report);
           }
@@ -96,7 +101,7 @@ public final class SavedRunChecker {
   private void explain(RunReport report) {
     for (CheckResult result : report.checkResults()) {
       if (result.status() == Status.INVALID
-          && result instanceof CheckResult.Checked(CheckedHistory checked, _)) {
+          && result instanceof CheckResult.Checked(CheckedHistory checked, _, _)) {
         terminal.print("\n");
         TextOutput.print(terminal, checked);
       }
@@ -106,6 +111,9 @@ public final class SavedRunChecker {
   private static String line(Path run, RunReport report) {
     Conclusion conclusion = report.conclusion();
     return "%-12s  %s  %s%n"
-        .formatted(conclusion.status(), run, String.join("; ", conclusion.reasons()));
+        .formatted(
+            conclusion.status().word().toUpperCase(Locale.ROOT),
+            run,
+            String.join("; ", conclusion.reasons()));
   }
 }

@@ -95,6 +95,7 @@ public final class CleanCommand implements Callable<Integer> {
 
   @Option(
       names = "--toxiproxy",
+      hidden = true,
       paramLabel = "URL",
       converter = ToxiproxyArgument.class,
       description = "Also remove leftover proxies from the Toxiproxy server at this URL.")
@@ -209,13 +210,13 @@ public final class CleanCommand implements Callable<Integer> {
     }
     BestEffort.forEach(steps, Timeline.Work::perform);
     if (!hasPrinted) {
-      terminal.print("nothing to clean up%n".formatted());
+      terminal.say("nothing to clean up%n".formatted());
     }
   }
 
   /// Prints immediately because later steps may fail.
   private void print(String action, String name) {
     hasPrinted = true;
-    terminal.print("%s %s%n".formatted(action, name));
+    terminal.say("%s %s%n".formatted(action, name));
   }
 }

@@ -71,6 +71,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
   @Option(
       names = "--stalls",
+      hidden = true,
       paramLabel = "TIME",
       description =
           "Measure timer delays for this long instead of running the checks. Press Ctrl-C"
@@ -122,7 +123,7 @@ public final class DoctorCommand implements Callable<Integer> {
     try (Closeable _ = terminal.stopOnInterrupt(stop::countDown);
         StallWatch watch = StallWatch.start()) {
       stop.await(time.toNanos(), TimeUnit.NANOSECONDS);
-      terminal.print(MeasuredStalls.text(watch.report()));
+      terminal.say(MeasuredStalls.text(watch.report()));
     }
   }
 
@@ -264,10 +265,10 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private void ok(String name, String text) {
-    terminal.print("%-11s ok  %s%n".formatted(name, text));
+    terminal.say("%-11s ok  %s%n".formatted(name, text));
   }
 
   private void missing(String name, String problem, String consequence) {
-    terminal.print("%-11s -   %s: %s%n".formatted(name, problem, consequence));
+    terminal.say("%-11s -   %s: %s%n".formatted(name, problem, consequence));
   }
 }

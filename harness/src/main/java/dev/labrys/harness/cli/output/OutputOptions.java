@@ -20,6 +20,7 @@ public final class OutputOptions {
 
   @Option(
       names = "--keep-data",
+      hidden = true,
       description = "Keep the nodes' data directories. By default, only their logs are kept.")
   private boolean keep;
 

@@ -58,9 +58,7 @@ public final class TextOutput implements VerdictOutput {
 
   /// Prints a verdict with its explanation.
   public static void print(Terminal terminal, CheckedHistory result) {
-    terminal.printAsIs(
-        VerdictText.render(
-            result, terminal.supportsColor() ? VerdictText.Color.ANSI : VerdictText.Color.PLAIN));
+    terminal.print(VerdictText.render(result, terminal.style()));
   }
 
   private static String summary(Verdict verdict) {
@@ -72,7 +70,7 @@ public final class TextOutput implements VerdictOutput {
             effort.operations(),
             effort.operations() == 1 ? "operation" : "operations",
             effort.partitions(),
-            effort.partitions() == 1 ? "partition" : "partitions",
+            effort.partitions() == 1 ? "part" : "parts",
             time(effort.nanos()));
     return switch (verdict) {
       case Verdict.Valid _ -> cost;
@@ -93,8 +91,8 @@ public final class TextOutput implements VerdictOutput {
   }
 
   private void line(FileVerdict verdict, String name, String text) {
-    String word = verdict.exitCode().word().toUpperCase(Locale.ROOT);
-    terminal.print("%-12s  %s  %s%n".formatted(word, Printable.line(name), Printable.line(text)));
+    String word = verdict.exitCode().verdict().toUpperCase(Locale.ROOT);
+    terminal.say("%-12s  %s  %s%n".formatted(word, Printable.line(name), Printable.line(text)));
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.labrys.harness.cli.output;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -51,11 +52,11 @@ public final class VerdictCounts {
   /// Returns a summary such as `3 histories: 1 valid, 2 invalid`.
   String summary() {
     List<String> parts = new ArrayList<>();
-    for (ExitCode code : VERDICTS) {
-      if (count(code) > 0) {
-        parts.add(String.format(Locale.ROOT, "%,d %s", count(code), code.word()));
-      }
-    }
+    Map<String, Integer> verdicts = new LinkedHashMap<>();
+    VERDICTS.stream()
+        .filter(code -> count(code) > 0)
+        .forEach(code -> verdicts.merge(code.verdict(), count(code), Integer::sum));
+    verdicts.forEach((word, count) -> parts.add(String.format(Locale.ROOT, "%,d %s", count, word)));
     if (errors() > 0) {
       parts.add(String.format(Locale.ROOT, "%,d not checked", errors()));
     }

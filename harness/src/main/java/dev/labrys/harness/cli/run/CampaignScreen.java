@@ -3,6 +3,7 @@ package dev.labrys.harness.cli.run;
 import dev.labrys.checker.Status;
 import dev.labrys.harness.campaign.Finding;
 import dev.labrys.harness.campaign.Monitor;
+import dev.labrys.harness.campaign.Reproduction;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.ProgressLine;
@@ -10,13 +11,18 @@ import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.KnownFinding;
-import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.report.Layout;
+import dev.labrys.harness.report.Listing;
 import dev.labrys.harness.report.Seconds;
+import dev.labrys.harness.report.Story;
+import dev.labrys.harness.report.StoryText;
+import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.report.SummaryText;
 import dev.labrys.harness.results.Nights;
 import dev.labrys.harness.results.Origin;
 import dev.labrys.harness.results.Results;
 import dev.labrys.harness.results.ResultsFolder;
+import dev.labrys.harness.results.RunIndex;
 import dev.labrys.harness.results.Scope;
 import dev.labrys.harness.results.Summarizer;
 import java.io.Closeable;
@@ -24,14 +30,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Shows the progress and the results of many runs. Progress is updated in place on a terminal, and
 /// otherwise logged periodically.
@@ -43,6 +52,8 @@ final class CampaignScreen implements Monitor {
   private final ProgressLine line;
   private final long startNanos = System.nanoTime();
   private long lastLogNanos = startNanos;
+  private final Set<Story> told = new HashSet<>();
+  private volatile Optional<RunIndex> index = Optional.empty();
   private int findings;
 
   CampaignScreen(Terminal terminal) {
@@ -56,7 +67,8 @@ final class CampaignScreen implements Monitor {
         .of(cluster)
         .version()
         .ifPresent(version -> log("testing %s %s".formatted(cluster.tested().name(), version)));
-    cluster.sources().values().forEach(path -> log("testing " + path));
+    cluster.sources().values().forEach(path -> log("testing " + terminal.displayPath(path)));
+    Scope.describePlaceholder(cluster).ifPresent(this::log);
     Scope.describeRejectedPatches(cluster, drivers).forEach(this::log);
   }
 
@@ -66,22 +78,48 @@ final class CampaignScreen implements Monitor {
 
   @Override
   public synchronized void log(String message) {
-    line.clear();
     terminal.warn("labrys: " + message + "\n");
     lastLogNanos = System.nanoTime();
   }
 
+  /// Lists the test in the index, until the result is closed.
+  synchronized Closeable list(ResultsFolder folder, Origin origin) {
+    Listing.Kind kind =
+        switch (origin.kind()) {
+          case HUNT -> Listing.Kind.HUNT;
+          case SUITE -> Listing.Kind.NIGHT;
+          case TEST -> Listing.Kind.TEST;
+        };
+    index = Optional.of(new RunIndex(folder.out(), folder.path(), kind, origin.title()));
+    return index.get()::close;
+  }
+
   @Override
-  public synchronized void found(Finding finding, Optional<RunFolder> run) {
-    line.clear();
-    terminal.print(
-        "%d. %s, in %s after %s%s%n"
-            .formatted(
-                ++findings,
-                finding.title(),
-                finding.firstRun(),
-                Seconds.format(System.nanoTime() - startNanos, 1),
-                run.map(folder -> ": " + terminal.displayPath(folder.path())).orElse("")));
+  public synchronized void found(Finding finding, Optional<Reproduction> run) {
+    Layout heading =
+        new Layout(terminal.style())
+            .paragraph(
+                Layout.Tone.BAD,
+                ++findings + ". ",
+                "%s, in %s after %s%s"
+                    .formatted(
+                        finding.title(),
+                        finding.firstRun(),
+                        Seconds.format(System.nanoTime() - startNanos, 1),
+                        run.map(saved -> ": " + terminal.displayPath(saved.folder().path()))
+                            .orElse("")));
+    terminal.print(heading.blank());
+    run.ifPresent(saved -> {
+      index.ifPresent(each -> each.addFinding(finding.title(), saved.folder().path()));
+      tell(saved.story());
+    });
+  }
+
+  /// Prints a story, unless the user has already seen it.
+  private synchronized void tell(Story story) {
+    if (told.add(story)) {
+      terminal.print(StoryText.of(story, terminal.style()).blank());
+    }
   }
 
   @Override
@@ -100,6 +138,7 @@ final class CampaignScreen implements Monitor {
 
   private synchronized void draw(String status) {
     line.show(status);
+    index.ifPresent(each -> each.showProgress(List.of(status)));
     if (!terminal.showsProgress() && System.nanoTime() - lastLogNanos >= LOG_INTERVAL_NANOS) {
       log(status);
     }
@@ -125,7 +164,18 @@ final class CampaignScreen implements Monitor {
     if (results.shard().isEmpty() && results.origin().kind() != Origin.Kind.TEST) {
       publishToGitHub(text);
     }
-    terminal.print(text.terminal(page));
+    Summary summary = new Summarizer(results, earlier, folder, UnaryOperator.identity()).summary();
+    index.ifPresent(each -> each.finish(status, List.of(summary.headline()), summary.failures()));
+    summary.failures().stream()
+        .findFirst()
+        .filter(first -> !told.contains(first.story()))
+        .ifPresent(first -> {
+          terminal.say(
+              "The %srun of %s:\n\n"
+                  .formatted(first.directories().size() > 1 ? "shrunk " : "", first.title()));
+          tell(first.story());
+        });
+    terminal.print(text.terminal(page, terminal.style()));
     return ExitCode.of(status).code();
   }
 

@@ -147,8 +147,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
           new RunExecutor(terminal.folder(out), drivers, failed.get().cluster())
               .folder(failed.get());
       terminal.print(
-          "to see every event: %s --trace%n"
-              .formatted(new Replay(failed.get(), saved, true).command()));
+          "to see every event: %s --trace%n".formatted(new Replay(failed.get(), saved).command()));
     }
     return (allPassed ? ExitCode.SUCCESS : ExitCode.VIOLATION).code();
   }
@@ -172,7 +171,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
       RunStore.delete(folder);
       return ExitCode.SUCCESS.code();
     }
-    terminal.print("the node logs are in %s%n".formatted(terminal.displayPath(folder.nodes())));
+    terminal.say("the node logs are in %s%n".formatted(terminal.displayPath(folder.nodes())));
     return ExitCode.VIOLATION.code();
   }
 
@@ -188,7 +187,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
           case WARNING -> "WARN";
           case FAILED -> "FAIL";
         };
-    terminal.print("%-5s %s%n".formatted(grade, result.text()));
+    terminal.say("%-5s %s%n".formatted(grade, result.text()));
   }
 
   /// Returns a run of each workload that has its own requests in the line protocol.

@@ -59,15 +59,15 @@ public final class ClusterCheck {
   ExitCode perform(Experiment.ClusterPlan plan) throws IOException {
     drivers.of(plan).check();
     ClusterFile file = plan.running().orElseThrow();
-    terminal.print("%s: %s of %s%n".formatted(file.name(), plan.nodesText(), plan.tested().name()));
-    Pods.missingPermissions(file).forEach(line -> terminal.print("%s%n".formatted(line)));
+    terminal.say("%s: %s of %s%n".formatted(file.name(), plan.nodesText(), plan.tested().name()));
+    Pods.missingPermissions(file).forEach(line -> terminal.say("%s%n".formatted(line)));
     boolean allReachable;
     try (Pods pods = Pods.connect(file)) {
       allReachable = nodes(pods, plan);
     }
     Capabilities capabilities = drivers.of(plan).capabilities();
     for (Capability capability : LISTED) {
-      terminal.print(
+      terminal.say(
           capabilities
               .unsupportedReason(capability)
               .map(reason -> "cannot %s: %s%n".formatted(capability.meaning(), reason))
@@ -83,10 +83,10 @@ public final class ClusterCheck {
     Map<NodeId, AccessCheck> checks = AccessCheck.of(drivers.running(plan), clients);
     Map<NodeId, String> shells = RunningCluster.describeShells(pods);
     checks.forEach((node, check) -> {
-      terminal.print(
+      terminal.say(
           "  %-8s %-22s %-20s %s%n"
               .formatted(node, clients.get(node), status(check), shells.get(node)));
-      check.problem().ifPresent(problem -> terminal.print("    %s%n".formatted(problem)));
+      check.problem().ifPresent(problem -> terminal.say("    %s%n".formatted(problem)));
     });
     return checks.values().stream().allMatch(check -> check.problem().isEmpty());
   }

@@ -35,6 +35,7 @@ import picocli.CommandLine.Option;
 final class DebugOptions {
   private static final Pattern PLACE = Pattern.compile("n([1-9]\\d?)@(\\d{1,9}(?:\\.\\d{1,9})?)s?");
 
+  private static final String MESSAGE = "message@";
   private static final Pattern AGENT_PORT =
       Pattern.compile("-agentlib:jdwp=\\S*:(\\d{1,5}),onthrow=");
 
@@ -49,7 +50,8 @@ final class DebugOptions {
       description =
           "Stop before the violating step, and wait for Delve, gdb, a JDWP debugger or pdb. Prints"
               + " how to attach. --debug=7 stops before step 7 of the story, and --debug=n2@1.25s"
-              + " before the first step of n2 from that time on. Simulation only.")
+              + " before the first step of n2 from that time on. --debug=message@7 stops where the"
+              + " message of step 7 was produced. Simulation only.")
   private @Nullable String step;
 
   /// Keeps `--debug RUN` from taking the run for a step.
@@ -104,8 +106,10 @@ final class DebugOptions {
     }
   }
 
-  private static DebugSession.Stop inStory(String step, RunFolder run, Terminal terminal)
+  private static DebugSession.Stop inStory(String argument, RunFolder run, Terminal terminal)
       throws IOException {
+    boolean wantsOrigin = argument.startsWith(MESSAGE);
+    String step = wantsOrigin ? argument.substring(MESSAGE.length()) : argument;
     Optional<Violation.Id> target = run.readTarget();
     Story story =
         RunReporter.read(run).stories().stream()
@@ -128,6 +132,24 @@ final class DebugOptions {
                 .flatMap(
                     kind -> steps.stream().filter(each -> each.kind() == kind && each.input() > 0))
                 .findFirst();
+    // If the violating step only sends a queued reply, the faulty code has run before it.
+    Optional<Story.Origin> origin =
+        chosen.flatMap(each ->
+            each.origin()
+                .filter(
+                    earlier -> wantsOrigin || (step.isEmpty() && earlier.node() == each.node())));
+    if (origin.isPresent()) {
+      return new DebugSession.Stop(
+          origin.get().node(),
+          origin.get().nanos(),
+          origin.get().input(),
+          "This is the first step that can have produced the message of step %d.\n"
+              .formatted(steps.indexOf(chosen.orElseThrow()) + 1));
+    }
+    if (wantsOrigin) {
+      throw CommandFailure.usage(
+          "--debug: that step has no message that an earlier step has produced");
+    }
     return chosen
         .map(each ->
             each.input() > 0

@@ -32,7 +32,7 @@ final class HuntBudget {
   private static final long MAX_RUN_NUMBER = 1_000_000_000;
 
   @Option(
-      names = "--for",
+      names = {"-t", "--time"},
       paramLabel = "TIME",
       converter = DurationArgument.class,
       description =
@@ -49,7 +49,7 @@ final class HuntBudget {
       paramLabel = "N",
       converter = CountArgument.class,
       description =
-          "Stop after this many runs. With --seed and without --for, a simulated hunt then has the"
+          "Stop after this many runs. With --seed and without --time, a simulated hunt then has the"
               + " same results at any --parallel.")
   private @Nullable Long runs;
 
@@ -72,6 +72,7 @@ final class HuntBudget {
 
   @Option(
       names = "--only",
+      hidden = true,
       paramLabel = "N",
       converter = CountArgument.class,
       description =

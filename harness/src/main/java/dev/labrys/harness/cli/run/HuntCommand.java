@@ -67,8 +67,8 @@ import picocli.CommandLine.Spec;
       "The results are also written as JSON, JUnit XML and Markdown, and to the job summary in"
           + " GitHub Actions. See docs/reference/results.md.",
       "",
-      "Simulated systems run in virtual time, and their findings are shrunk, for up to a fifth of"
-          + " the time limit or half of --runs each. Other systems run in real time; use 'labrys"
+      "Simulated systems run in virtual time, and their findings are shrunk within the time"
+          + " limit. Other systems run in real time; use 'labrys"
           + " shrink' for their findings."
     },
     parameterListHeading = "%nArguments:%n",
@@ -76,7 +76,7 @@ import picocli.CommandLine.Spec;
     footerHeading = "%nExamples:%n",
     footer = {
       "  # Test the built-in Raft implementation for one minute",
-      "  labrys hunt --for 1m",
+      "  labrys hunt --time 1m",
       "",
       "  # Find a planted bug in the built-in implementation",
       "  labrys hunt --set mutant=commits-old-terms",
@@ -88,26 +88,26 @@ import picocli.CommandLine.Spec;
       "  labrys hunt hashicorp-raft --set library=../raft --set fixes=all",
       "",
       "  # Test the current etcd",
-      "  labrys hunt etcd --for 1h",
+      "  labrys hunt etcd --time 1h",
       "",
       "  # Only depose leaders",
       "  labrys hunt etcd --scenario failover,stale-leader",
       "",
       "  # Test a cluster that is already running",
-      "  labrys hunt staging.yaml --for 1h",
+      "  labrys hunt staging.yaml --time 1h",
       "",
       "  # Test your solution to the MIT Raft lab",
       "  labrys hunt ~/6.5840",
       "",
       "  # Test your own system",
-      "  labrys hunt mystore.yaml --nodes 3 --for 10m"
+      "  labrys hunt mystore.yaml --nodes 3 --time 10m"
     })
 public final class HuntCommand implements Callable<Integer> {
 
   /// The options that don't affect what any run does.
   private static final Set<String> CONTROL_OPTIONS =
       Set.of(
-          "--for",
+          "--time",
           "--runs",
           "--seed",
           "--shard",
@@ -116,7 +116,8 @@ public final class HuntCommand implements Callable<Integer> {
           "--fail-fast",
           "--no-shrink",
           "--coverage",
-          "--out");
+          "--out",
+          "--verbose");
 
   private final Terminal terminal;
   private final Drivers drivers;
@@ -157,6 +158,7 @@ public final class HuntCommand implements Callable<Integer> {
 
   @Option(
       names = "--no-shrink",
+      hidden = true,
       description = "Spend all the time on the search: no shrinking, and no hints.")
   private boolean noShrink;
 
@@ -193,7 +195,7 @@ public final class HuntCommand implements Callable<Integer> {
   void describeScenarios(CommandSpec spec) {
     List<String> lines = new ArrayList<>(List.of(spec.usageMessage().description()));
     lines.addAll(List.of("", "Scenarios:"));
-    Scenarios.ALL.forEach(each -> lines.add("  %-19s %s".formatted(each, each.description())));
+    Scenarios.ALL.forEach(each -> lines.add("  %-19s  %s".formatted(each, each.description())));
     spec.usageMessage().description(lines.toArray(String[]::new));
   }
 
@@ -263,7 +265,9 @@ public final class HuntCommand implements Callable<Integer> {
             : budget.shrinking(plan.deployment(), isLibrary(plan));
     CampaignScreen screen = new CampaignScreen(terminal);
     Deadline deadline = budget.start(plan.deployment());
+    ResultsFolder folder = ResultsFolder.create(terminal.folder(out), origin);
     try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt);
+        Closeable _ = screen.list(folder, origin);
         Hints hints = new Hints(drivers, PlannedRun.drawnFrom(swarm, new Seed(budget.seed())))) {
       screen.log(
           "hunting for violations in %s %s for %s"
@@ -281,9 +285,9 @@ public final class HuntCommand implements Callable<Integer> {
                       .filter(_ -> !shrinking.equals(Hunt.Shrinking.NONE) && Hints.supports(plan)))
               .perform(budget.select(swarm), deadline);
       if (tally.equals(Tally.EMPTY) && !deadline.isInterrupted()) {
-        screen.log("no run finished within the time limit; increase --for");
+        screen.log("no run finished within the time limit; increase --time");
       }
-      ResultsFolder folder = ResultsFolder.create(terminal.folder(out), origin);
+
       return screen.conclude(
           Results.of(origin, budget.shard(), scope, tally, deadline),
           Nights.NONE,

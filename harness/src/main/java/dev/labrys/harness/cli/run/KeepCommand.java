@@ -9,6 +9,7 @@ import dev.labrys.harness.campaign.RunExecutor;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.DurationArgument;
 import dev.labrys.harness.cli.terminal.ExitCode;
+import dev.labrys.harness.cli.terminal.LatestRun;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.RunResult;
@@ -49,23 +50,25 @@ import picocli.CommandLine.Parameters;
           + " enough seeds to catch it. Run it before you fix the bug. See"
           + " docs/how-to/regression-tests.md."
     },
-    footer = {"  labrys keep runs/20261121T101500-hunt-failover-shrunk --trust"})
+    footer = {"  labrys keep runs/20261121T101500-hunt-failover-shrunk"})
 public final class KeepCommand implements Callable<Integer> {
 
   private final Terminal terminal;
   private final Drivers drivers;
 
-  @Parameters(paramLabel = "RUN", description = "Directory of a simulated run with a violation.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "RUN",
+      description = "Directory of a simulated run with a violation. Default: the latest one.")
   private String run = "";
 
   @Option(
       names = "--trust",
-      description =
-          "Trust the system file and the settings in the saved run, which can execute code.")
+      description = "Trust a run from someone else. Its system file and settings can execute code.")
   private boolean trust;
 
   @Option(
-      names = "--for",
+      names = {"-t", "--time"},
       paramLabel = "TIME",
       defaultValue = "1m",
       converter = DurationArgument.class,
@@ -81,6 +84,7 @@ public final class KeepCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    run = run.isEmpty() ? LatestRun.invalid(terminal) : run;
     StoredRunOptions options = StoredRunOptions.of(run, trust);
     RunFolder source = options.folder(terminal);
     Experiment saved = source.readExperiment();
@@ -156,17 +160,17 @@ public final class KeepCommand implements Callable<Integer> {
   }
 
   private void print(Calibration.Result result, Path file) {
-    terminal.print(
+    terminal.say(
         "Wrote %s%n  %s%n  its runs take about %s on this machine, after the build%n"
             .formatted(
                 file,
                 result.rate().describe(result.seeds()),
                 Seconds.format(result.time().toNanos(), 1)));
     if (result.isWeak()) {
-      terminal.print("  this is a weak test: allow more time with --for\n");
+      terminal.say("  this is a weak test: allow more time with --time\n");
     }
     for (Finding other : result.others()) {
-      terminal.print(
+      terminal.say(
           "  its plans also showed %s, which fails the test too; if that is another bug, %s%n"
               .formatted(other.title(), RegressionTest.howToAccept(other.knownEntry())));
     }

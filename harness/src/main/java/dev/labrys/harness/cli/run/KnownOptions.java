@@ -10,32 +10,25 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The options by which a hunt learns of known findings.
 final class KnownOptions {
-  @Option(
-      names = "--known",
-      paramLabel = "FILE",
-      description =
-          "YAML file, such as a suite, whose 'known' list describes findings that are counted, but"
-              + " do not fail the hunt. See docs/how-to/hunt.md.")
-  private @Nullable String file;
 
   @Option(
       names = "--ignore",
       paramLabel = "FINDING",
       description =
-          "One such entry: a name like stale-read, or with conditions, as in '{finding: crash, at:"
-              + " commitTo, faults: [remove]}'. 'reported' stands for all findings whose cause"
-              + " is proven to be a bug on record. May be repeated.")
+          "Count a known finding, but do not fail for it. Give a name such as stale-read, an entry"
+              + " such as '{finding: crash, faults: [remove]}', or a .yaml file with a 'known'"
+              + " list. 'reported' stands for all bugs on record. May be repeated. See"
+              + " docs/how-to/hunt.md.")
   private List<String> ignored = List.of();
 
   /// Returns all entries.
   List<KnownFinding> read(Terminal terminal) throws IOException {
     List<KnownFinding> known = new ArrayList<>();
-    if (file != null) {
+    for (String file : ignored.stream().filter(KnownOptions::isFile).toList()) {
       try {
         YamlFields fields = YamlFields.of(YamlReader.read(Files.readString(terminal.path(file))));
         known.addAll(fields.items("known", KnownFinding::parse));
@@ -46,7 +39,7 @@ final class KnownOptions {
         throw InvalidInputException.in(terminal.path(file), e);
       }
     }
-    for (String entry : ignored) {
+    for (String entry : ignored.stream().filter(each -> !isFile(each)).toList()) {
       try {
         known.add(KnownFinding.parse(YamlReader.read(entry)));
       } catch (InvalidInputException e) {
@@ -54,5 +47,9 @@ final class KnownOptions {
       }
     }
     return known.stream().distinct().toList();
+  }
+
+  private static boolean isFile(String argument) {
+    return argument.endsWith(".yaml") || argument.endsWith(".yml");
   }
 }

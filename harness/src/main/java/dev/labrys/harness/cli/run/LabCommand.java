@@ -70,6 +70,7 @@ public final class LabCommand implements Callable<Integer> {
 
   @Option(
       names = "--cpu-limit",
+      hidden = true,
       paramLabel = "TIME",
       description = "CPU time after which a run is aborted. Default: ${DEFAULT-VALUE}.",
       defaultValue = "1m")

@@ -56,6 +56,7 @@ final class LoadOptions {
 
   @Option(
       names = "--route",
+      hidden = true,
       paramLabel = "TARGET",
       description =
           "Where clients send requests: 'leader', or 'own-node' to assign each client a"

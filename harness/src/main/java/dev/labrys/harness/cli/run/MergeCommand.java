@@ -6,17 +6,18 @@ import dev.labrys.harness.results.Night;
 import dev.labrys.harness.results.Nights;
 import dev.labrys.harness.results.Results;
 import dev.labrys.harness.results.ResultsFolder;
+import dev.labrys.harness.results.RunIndex;
 import dev.labrys.harness.suite.ByteSize;
 import dev.labrys.harness.suite.Suite;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -47,12 +48,15 @@ public final class MergeCommand implements Callable<Integer> {
       names = {"-o", "--out"},
       paramLabel = "DIR",
       description =
-          "Directory in which to save the failing runs and the summary. Default: that of the"
-              + " command that ran the shards.")
-  private @Nullable String out;
+          "Directory in which to save the failing runs and the summary. Default:"
+              + " ${DEFAULT-VALUE}.")
+  private String out = RunIndex.DEFAULT_DIRECTORY;
+
+  @Mixin private NotifyOptions notifications = new NotifyOptions();
 
   @Option(
       names = "--disk",
+      hidden = true,
       paramLabel = "SIZE",
       description =
           "For a suite, the space for the saved runs of earlier nights in --out. Default:"
@@ -70,9 +74,7 @@ public final class MergeCommand implements Callable<Integer> {
     Results sum = merge.sum();
     String name = sum.origin().name();
     Optional<Night> night = sum.night();
-    Path parent =
-        terminal.folder(
-            Objects.requireNonNullElse(out, night.isPresent() ? SuiteCommand.DEFAULT_OUT : "runs"));
+    Path parent = terminal.folder(out);
     CampaignScreen screen = new CampaignScreen(terminal);
     Nights earlier = Nights.NONE;
     ResultsFolder folder = ResultsFolder.create(parent, sum.origin());
@@ -82,6 +84,10 @@ public final class MergeCommand implements Callable<Integer> {
           Nights.read(parent, name, screen).filter(other -> other.results().shard().isEmpty());
       Nights.prune(parent, name, maxBytes);
     }
-    return screen.conclude(merged, earlier, folder, Map.of());
+    try (Closeable _ = screen.list(folder, merged.origin())) {
+      int code = screen.conclude(merged, earlier, folder, Map.of());
+      notifications.send(terminal, merged, earlier, folder);
+      return code;
+    }
   }
 }

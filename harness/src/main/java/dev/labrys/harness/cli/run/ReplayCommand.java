@@ -24,8 +24,10 @@ import dev.labrys.harness.experiment.spec.HuntContext;
 import dev.labrys.harness.experiment.spec.KnownFindings;
 import dev.labrys.harness.experiment.spec.RegressionTest;
 import dev.labrys.harness.experiment.spec.RunBudget;
+import dev.labrys.harness.experiment.store.Replay;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.hunt.Retest;
+import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.results.Nights;
 import dev.labrys.harness.results.Results;
@@ -47,7 +49,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -70,7 +71,8 @@ import picocli.CommandLine.Option;
           + " violation that it does not list as known."
     },
     footer = {
-      "  labrys replay runs/20261121T101500-mixed",
+      "  # Repeat the latest run",
+      "  labrys replay",
       "",
       "  # Test a fix in a working tree",
       "  labrys replay runs/20261121T101500-hunt --set library=../raft",
@@ -115,9 +117,10 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Option(
       names = "--bisect",
+      hidden = true,
       description =
           "Exit as 'git bisect run' expects of a regression test: with 1 for its own finding, and"
-              + " with 125 if the code does not build or has no verdict.")
+              + " with 125 if the code does not build or the test is inconclusive.")
   private boolean bisect;
 
   @Option(
@@ -228,17 +231,7 @@ public final class ReplayCommand implements Callable<Integer> {
             original.authorize(
                 exactFaults ? withRecordedFaults(stored, source) : stored, terminal, used));
     Deployment deployment = experiment.cluster().deployment();
-    if ((isTraced || session.isPresent()) && !deployment.has(Guarantee.EXACT_RECORD)) {
-      throw CommandFailure.usage("--trace, --json and --debug require a simulated run");
-    }
-    if (session.isPresent()
-        && experiment.cluster().tested().simulatesBinaries(experiment.cluster().deployment())) {
-      throw CommandFailure.unavailable(
-          "a debugger can't attach to a simulated binary; use --trace, and raise its log level");
-    }
-    if (hints && !Hints.supports(experiment.cluster())) {
-      throw CommandFailure.usage("--hints requires a simulated Go library");
-    }
+    requireInspectable(experiment.cluster());
     new CampaignScreen(terminal).showSources(experiment.cluster(), used);
     if (!isInspecting() && (seeds != null || original.hasOverrides(experiment.cluster()))) {
       return perform(fixTest(experiment, source)).exitCode();
@@ -261,18 +254,69 @@ public final class ReplayCommand implements Callable<Integer> {
         })) {
       RunReport report =
           new RunScreen(terminal, experiment, isTraced || session.isPresent()).watch(run);
-      Consumer<String> verdict = isTraced ? terminal::warn : terminal::print;
-      verdict.accept(RunText.of(report, terminal.displayPath(folder.path())));
-      if (hints) {
-        hintsFor(experiment, run.result().mainViolation(source), deadline)
-            .forEach(line -> verdict.accept(line + "\n"));
+      if (deployment == stored.cluster().deployment() && !original.hasOverrides(stored.cluster())) {
+        inheritFinding(source, folder);
       }
+      printVerdict(report, run, experiment, source, deadline);
       if (deployment.has(Guarantee.REPEATABLE) && !exactFaults && !deadline.isInterrupted()) {
         compare(source, run.result().record());
       }
       return ExitCode.of(report.conclusion().status()).code();
     } catch (UnsupportedOperationException e) {
       throw CommandFailure.unavailable(Diagnosis.messageOf(e));
+    }
+  }
+
+  /// Lets a replay, which is now the latest run, stand for the saved one in later commands.
+  private void inheritFinding(RunFolder source, RunFolder replay) {
+    try {
+      Optional<Violation.Id> target = source.readTarget();
+      if (target.isPresent()) {
+        replay.writeTarget(target.get());
+      }
+      replay.addOthers(original.trustedOthers(terminal));
+    } catch (IOException e) {
+      terminal.warn(
+          "labrys: the finding's other runs were not copied: %s%n".formatted(e.getMessage()));
+    }
+  }
+
+  private void printVerdict(
+      RunReport report, Run run, Experiment experiment, RunFolder source, Deadline deadline)
+      throws IOException {
+    Layout verdict =
+        RunText.of(
+            report,
+            experiment,
+            terminal.displayPath(run.folder().path()),
+            trace || json ? Layout.Style.PLAIN : terminal.style());
+    if (report.violations().isEmpty() && source.readTarget().isPresent()) {
+      verdict.field(
+          "note",
+          "the saved violation did not recur in this run; add --seeds %d to test a fix"
+              .formatted(Replay.defaultSeeds(experiment)));
+    }
+    if (hints) {
+      hintsFor(experiment, run.result().mainViolation(source), deadline)
+          .forEach(hint -> verdict.field("hint", hint));
+    }
+    if (trace || json) {
+      terminal.warn(verdict.toString());
+    } else {
+      terminal.print(verdict);
+    }
+  }
+
+  private void requireInspectable(Experiment.ClusterPlan cluster) {
+    if ((trace || json || debug.isEnabled()) && !cluster.deployment().has(Guarantee.EXACT_RECORD)) {
+      throw CommandFailure.usage("--trace, --json and --debug require a simulated run");
+    }
+    if (debug.isEnabled() && cluster.tested().simulatesBinaries(cluster.deployment())) {
+      throw CommandFailure.unavailable(
+          "a debugger can't attach to a simulated binary; use --trace, and raise its log level");
+    }
+    if (hints && !Hints.supports(cluster)) {
+      throw CommandFailure.usage("--hints requires a simulated Go library");
     }
   }
 
@@ -298,7 +342,7 @@ public final class ReplayCommand implements Callable<Integer> {
             PlannedRun.drawnFrom(
                 new Swarm(cluster, OptionalInt.empty(), drivers.of(cluster).capabilities()),
                 new Seed(run.seed())))) {
-      return all.of(run, violation.get().id(), List.of(), deadline).notes();
+      return all.of(run, violation.get().id(), List.of(), deadline).hints();
     } catch (IOException e) {
       return List.of("No hints: " + e.getMessage());
     }
@@ -391,15 +435,11 @@ public final class ReplayCommand implements Callable<Integer> {
         new RunExecutor(terminal.folder(out), drivers, retest.plans().getFirst().cluster());
     CampaignScreen screen = new CampaignScreen(terminal);
     Deadline deadline = Deadline.none();
-    try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt)) {
+    ResultsFolder folder = ResultsFolder.create(terminal.folder(out), retest.origin());
+    try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt);
+        Closeable _ = screen.list(folder, retest.origin())) {
       Results results = retest.perform(executor, deadline, screen);
-      return new Outcome(
-          results,
-          screen.conclude(
-              results,
-              Nights.NONE,
-              ResultsFolder.create(terminal.folder(out), results.origin()),
-              Map.of()));
+      return new Outcome(results, screen.conclude(results, Nights.NONE, folder, Map.of()));
     }
   }
 

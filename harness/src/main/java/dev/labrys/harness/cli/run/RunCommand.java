@@ -58,8 +58,8 @@ import picocli.CommandLine.Parameters;
       "  # Run three nodes in containers",
       "  labrys run --deploy containers --nodes 3",
       "",
-      "  # Simulate ten minutes in a few seconds",
-      "  labrys run --deploy simulation --time 10m",
+      "  # Simulate a run, which its seed repeats exactly",
+      "  labrys run --deploy simulation --seed 7",
       "",
       "  # See what a violation looks like, by allowing stale reads",
       "  labrys run --set reads=local --fail-fast",
@@ -107,7 +107,7 @@ public final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (output.isList()) {
-      terminal.print(RunList.text(plan(), drivers));
+      terminal.say(RunList.text(plan(), drivers));
       return ExitCode.SUCCESS.code();
     }
     Path parent = terminal.folder(output.out());
@@ -123,7 +123,8 @@ public final class RunCommand implements Callable<Integer> {
     try (Closeable _ = terminal.stopOnInterrupt(run::stop)) {
       RunReport report = new RunScreen(terminal, experiment, /* isQuiet= */ false).watch(run);
 
-      terminal.print(RunText.of(report, terminal.displayPath(folder.path())));
+      terminal.print(
+          RunText.of(report, experiment, terminal.displayPath(folder.path()), terminal.style()));
       return ExitCode.of(report.conclusion().status()).code();
     } catch (UnsupportedOperationException e) {
       throw unsupported(e);

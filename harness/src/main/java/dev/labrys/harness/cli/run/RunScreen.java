@@ -1,36 +1,37 @@
 package dev.labrys.harness.cli.run;
 
 import dev.labrys.harness.cli.output.RunText;
-import dev.labrys.harness.cli.terminal.Printable;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Progress;
 import dev.labrys.harness.experiment.Run;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.report.Listing;
 import dev.labrys.harness.report.RunReport;
+import dev.labrys.harness.report.Seconds;
+import dev.labrys.harness.results.RunIndex;
+import dev.labrys.history.record.Guarantee;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
-/// Shows the progress of a run: updated in place on a terminal, otherwise as periodic log lines.
+/// Shows the progress of a run in the terminal and in the index. A terminal is updated in place,
+/// and a log gets a line every ten seconds.
 final class RunScreen {
   private static final int BAR_WIDTH = 30;
-  private static final int WIDTH = 100;
-  private static final long REDRAW_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
-  private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
-  private static final String CLEAR_LINE = "\u001b[K";
-  private static final String CLEAR_BELOW = "\u001b[J";
+  private static final long REDRAW_MILLIS = 200;
+  private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private final Terminal terminal;
   private final Experiment experiment;
   private final boolean isQuiet;
-  private volatile boolean isDone;
-  private int drawnLines;
+  private long lastLogNanos = System.nanoTime();
   private String lastStep = "";
-  private long lastOk;
-  private long lastNanos;
 
   RunScreen(Terminal terminal, Experiment experiment, boolean isQuiet) {
     this.terminal = terminal;
@@ -40,127 +41,90 @@ final class RunScreen {
 
   /// Executes `run` and shows its progress.
   RunReport watch(Run run) throws IOException {
-    if (isQuiet) {
-      return run.perform();
-    }
-    terminal.warn(
-        "labrys: %s on %s %s, seed %d; saving to %s%n"
+    Experiment.ClusterPlan cluster = experiment.cluster();
+    Path folder = run.folder().path();
+    String title =
+        "%s on %s of %s %s, seed %d"
             .formatted(
                 experiment.load().workload(),
-                experiment.cluster().nodesText(),
-                RunText.place(experiment.cluster().deploymentText()),
-                experiment.seed(),
-                run.folder().path()));
-    Thread renderer =
-        Thread.ofPlatform().daemon().name("screen").start(() -> render(run.progress()));
-    try {
-      return run.perform();
-    } finally {
-      isDone = true;
-      LockSupport.unpark(renderer);
-      try {
-        renderer.join();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
-  }
-
-  private void render(Progress progress) {
-    lastNanos = System.nanoTime();
-    while (!isDone) {
-      Progress.Snapshot snapshot = progress.snapshot();
-      if (terminal.showsProgress()) {
-        draw(snapshot);
-      } else {
-        write(snapshot);
-      }
-      LockSupport.parkNanos(REDRAW_INTERVAL_NANOS);
-    }
-    clear();
-  }
-
-  /// Prints a line at each new step and every five seconds.
-  private void write(Progress.Snapshot snapshot) {
-    long now = System.nanoTime();
-    boolean isNew = !snapshot.step().equals(lastStep);
-    if (isNew && !snapshot.step().isEmpty()) {
-      terminal.warn("labrys: %s%n".formatted(snapshot.step()));
-    }
-    if (snapshot.loadNanos() > 0 && now - lastNanos >= LOG_INTERVAL_NANOS) {
+                cluster.nodesText(),
+                cluster.tested().name(),
+                RunText.place(cluster.deploymentText()),
+                experiment.seed());
+    if (!isQuiet) {
       terminal.warn(
-          "labrys: %s%n"
+          "labrys: %s%s%n"
               .formatted(
-                  String.join(
-                      "; ", List.of(counts(snapshot, now), snapshot.leader(), faults(snapshot)))));
-      lastNanos = now;
-      lastOk = snapshot.ok();
+                  title,
+                  terminal.style().isVerbose()
+                      ? "; saving to " + terminal.displayPath(folder)
+                      : ""));
     }
-    lastStep = snapshot.step();
-  }
-
-  private void draw(Progress.Snapshot snapshot) {
-    List<String> lines = new ArrayList<>();
-    long now = System.nanoTime();
-    lines.add(snapshot.loadNanos() > 0 ? bar(snapshot) + " " + snapshot.step() : snapshot.step());
-    if (snapshot.loadNanos() > 0) {
-      lines.add("  " + counts(snapshot, now));
-      lines.add("  " + snapshot.leader());
-      lines.add("  " + faults(snapshot));
-      if (!snapshot.anomaly().isEmpty()) {
-        lines.add("  ! " + snapshot.anomaly());
-      }
-    }
-    StringBuilder drawing = new StringBuilder(cursorToStart());
-    lines.forEach(
-        line -> drawing.append(truncate(Printable.line(line))).append(CLEAR_LINE).append('\n'));
-    terminal.draw(drawing.append(CLEAR_BELOW).toString());
-    drawnLines = lines.size();
-    if (now - lastNanos >= TimeUnit.SECONDS.toNanos(1)) {
-      lastNanos = now;
-      lastOk = snapshot.ok();
+    try (RunIndex index = new RunIndex(folder.resolveSibling(""), folder, Listing.Kind.RUN, title);
+        ScheduledExecutorService renderer =
+            Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name("screen").factory())) {
+      Future<?> _ =
+          renderer.scheduleWithFixedDelay(
+              () -> show(run.progress().snapshot(), index),
+              0,
+              REDRAW_MILLIS,
+              TimeUnit.MILLISECONDS);
+      RunReport report = run.perform();
+      index.finish(report);
+      return report;
+    } finally {
+      terminal.showStatus(List.of());
     }
   }
 
-  private String truncate(String line) {
-    int width = WIDTH - 1;
-    return line.length() <= width ? line : line.substring(0, Math.max(0, width - 1)) + "…";
+  private void show(Progress.Snapshot snapshot, RunIndex index) {
+    List<String> lines = describe(snapshot);
+    index.showProgress(lines);
+    if (isQuiet || snapshot.step().isEmpty()) {
+      return;
+    }
+    if (terminal.showsProgress()) {
+      terminal.showStatus(
+          Stream.concat(
+                  Stream.of(bar(snapshot) + lines.getFirst()),
+                  lines.stream().skip(1).map(line -> "  " + line))
+              .toList());
+    } else if (System.nanoTime() - lastLogNanos >= LOG_INTERVAL_NANOS
+        || (terminal.style().isVerbose() && !snapshot.step().equals(lastStep))) {
+      terminal.warn("labrys: %s%n".formatted(String.join("; ", lines)));
+      lastLogNanos = System.nanoTime();
+      lastStep = snapshot.step();
+    }
   }
 
+  private static List<String> describe(Progress.Snapshot snapshot) {
+    if (snapshot.loadNanos() == 0) {
+      return List.of(snapshot.step());
+    }
+    return Stream.of(
+            "%s, after %s".formatted(snapshot.step(), Seconds.format(snapshot.loadNanos(), 0)),
+            String.format(
+                Locale.ROOT,
+                "%,d ok, %,d failed, %,d unknown",
+                snapshot.ok(),
+                snapshot.failed(),
+                snapshot.unknown()),
+            snapshot.leader(),
+            snapshot.faults().isEmpty() ? "no active faults" : String.join(", ", snapshot.faults()),
+            snapshot.anomaly())
+        .filter(line -> !line.isEmpty())
+        .toList();
+  }
+
+  /// Returns the share of the planned time that has passed. Real time says nothing about that in
+  /// simulation.
   private String bar(Progress.Snapshot snapshot) {
+    if (experiment.cluster().deployment().has(Guarantee.VIRTUAL_TIME)) {
+      return "";
+    }
     long total = experiment.load().time().toNanos();
     int filled = (int) (Math.min(snapshot.loadNanos(), total) * BAR_WIDTH / total);
-    return String.format(
-        Locale.ROOT,
-        "[%s%s] %.0f s",
-        "#".repeat(filled),
-        "-".repeat(BAR_WIDTH - filled),
-        snapshot.loadNanos() / 1e9);
-  }
-
-  private String counts(Progress.Snapshot snapshot, long now) {
-    double seconds = Math.max(1e-3, (now - lastNanos) / 1e9);
-    return String.format(
-        Locale.ROOT,
-        "%,d ok (%,.0f/s), %,d failed, %,d unknown",
-        snapshot.ok(),
-        (snapshot.ok() - lastOk) / seconds,
-        snapshot.failed(),
-        snapshot.unknown());
-  }
-
-  private static String faults(Progress.Snapshot snapshot) {
-    return snapshot.faults().isEmpty() ? "no active faults" : String.join(", ", snapshot.faults());
-  }
-
-  private String cursorToStart() {
-    return drawnLines == 0 ? "" : "\u001b[%dA\r".formatted(drawnLines);
-  }
-
-  private void clear() {
-    if (drawnLines > 0) {
-      terminal.draw(cursorToStart() + CLEAR_BELOW);
-      drawnLines = 0;
-    }
+    return "[%s%s] ".formatted("#".repeat(filled), "-".repeat(BAR_WIDTH - filled));
   }
 }

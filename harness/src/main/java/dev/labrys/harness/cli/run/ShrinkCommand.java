@@ -1,5 +1,6 @@
 package dev.labrys.harness.cli.run;
 
+import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.campaign.Deadline;
 import dev.labrys.harness.campaign.Reproduction;
@@ -11,11 +12,18 @@ import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.store.Replay;
 import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.report.Layout;
+import dev.labrys.harness.report.Listing;
 import dev.labrys.harness.report.StoryText;
+import dev.labrys.harness.results.RunIndex;
+import dev.labrys.history.record.Guarantee;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -39,7 +47,7 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "  # Shrink a run for up to 30 minutes",
-      "  labrys shrink runs/20261121T101500-mixed --for 30m"
+      "  labrys shrink runs/20261121T101500-mixed --time 30m"
     })
 public final class ShrinkCommand implements Callable<Integer> {
   private final Terminal terminal;
@@ -54,7 +62,7 @@ public final class ShrinkCommand implements Callable<Integer> {
   private String out = "runs";
 
   @Option(
-      names = "--for",
+      names = {"-t", "--time"},
       paramLabel = "TIME",
       description =
           "Stop after this time and keep the smallest run found. Default: ${DEFAULT-VALUE}.",
@@ -69,7 +77,7 @@ public final class ShrinkCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     Deadline deadline = Deadline.none().within(time);
-    RunFolder folder = stored.folder(terminal);
+    RunFolder folder = stored.failedFolder(terminal);
     RunResult original = RunResult.of(folder);
     Violation violation =
         original
@@ -88,7 +96,7 @@ public final class ShrinkCommand implements Callable<Integer> {
       if (smallest.isEmpty()) {
         screen.log(
             "the violation was not reproduced"
-                + (deadline.isOver() ? " in time; increase --for" : ", so nothing was shrunk"));
+                + (deadline.isOver() ? " in time; increase --time" : ", so nothing was shrunk"));
         return ExitCode.INCONCLUSIVE.code();
       }
       Reproduction saved = Reproduction.write(executor, smallest.get(), violation);
@@ -102,16 +110,26 @@ public final class ShrinkCommand implements Callable<Integer> {
     saved
         .folder()
         .addOthers(
-            Stream.concat(Stream.of(failing), stored.folder(terminal).readOthers().stream())
+            Stream.concat(Stream.of(failing), stored.trustedOthers(terminal).stream())
                 .distinct()
                 .toList());
+    Path run = terminal.displayPath(saved.folder().path());
+    try (RunIndex index =
+        new RunIndex(
+            terminal.folder(out),
+            saved.folder().path(),
+            Listing.Kind.RUN,
+            "shrunk run of " + failing.cluster().tested().name())) {
+      index.finish(Status.INVALID, List.of(saved.story().violation().describe()), List.of());
+    }
+    Layout text = StoryText.of(saved.story(), terminal.style()).blank();
+    StoryText.summarize(saved.story(), text);
+    text.command("report", run.resolve("report.html").toString());
+    String replay = Replay.command("replay", run, saved.replay().options());
+    text.command("replay", replay);
     terminal.print(
-        "%n%s%n   run     %s%n   report  %s%n   replay  %s%n   test    %s%n"
-            .formatted(
-                StoryText.of(saved.story()).indent(2),
-                terminal.displayPath(saved.folder().path()),
-                terminal.displayPath(saved.folder().report()),
-                saved.replay().command(),
-                saved.replay().regressionTest()));
+        failing.cluster().deployment().has(Guarantee.REPEATABLE)
+            ? text.command("keep", Replay.command("keep", run, List.of()))
+            : text.command("test a fix", replay + " --seeds " + Replay.defaultSeeds(failing)));
   }
 }

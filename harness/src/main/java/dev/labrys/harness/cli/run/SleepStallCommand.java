@@ -13,6 +13,7 @@ import dev.labrys.harness.experiment.spec.AtomicFile;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.report.Listing;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.StallPage;
 import dev.labrys.harness.repro.Fix;
@@ -20,6 +21,7 @@ import dev.labrys.harness.repro.StallAnswer;
 import dev.labrys.harness.repro.StallOutcome;
 import dev.labrys.harness.repro.StallRun;
 import dev.labrys.harness.repro.StallText;
+import dev.labrys.harness.results.RunIndex;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.nemesis.SleepStall;
 import dev.labrys.nemesis.SleepStall.Cause;
@@ -90,6 +92,7 @@ public final class SleepStallCommand implements Callable<Integer> {
 
   @Option(
       names = "--stall",
+      hidden = true,
       paramLabel = "TIME",
       description =
           "Duration of the stall, with a system. Default: twice its election timeout, but at least"
@@ -119,16 +122,31 @@ public final class SleepStallCommand implements Callable<Integer> {
       throw CommandFailure.usage("--stall requires a system");
     }
     requirePrerequisites(cluster);
-    try {
+    Path summary = RunFolder.create(terminal.folder(out), "summary", Instant.now()).path();
+    try (RunIndex index =
+        new RunIndex(
+            terminal.folder(out),
+            summary,
+            Listing.Kind.REPRO,
+            "the sleep stall in " + cluster.tested().name())) {
       drivers.of(cluster).check();
-      return (isDemonstration ? compareFixes(cluster) : test(cluster)).code();
+      index.showProgress(List.of("stalling the leader"));
+      if (isDemonstration) {
+        compareFixes(cluster);
+      } else {
+        test(cluster);
+      }
+      ExitCode code = conclude(summary, index);
+      boolean hasMissed =
+          isDemonstration && !(stalls.getFirst().outcome() instanceof StallOutcome.Stalled);
+      return (code == ExitCode.SUCCESS && hasMissed ? ExitCode.INCONCLUSIVE : code).code();
     } catch (UnsupportedOperationException e) {
       throw CommandFailure.unavailable(Diagnosis.messageOf(e));
     } catch (IOException e) {
       if (!isInterrupted) {
         throw e;
       }
-      terminal.print("interrupted\n");
+      terminal.say("interrupted\n");
       return ExitCode.INCONCLUSIVE.code();
     }
   }
@@ -150,47 +168,42 @@ public final class SleepStallCommand implements Callable<Integer> {
             + " or applied index: see 'status' in docs/reference/line-protocol.md");
   }
 
-  private ExitCode compareFixes(ClusterPlan cluster) throws IOException {
-    terminal.print(StallText.STORY);
+  private void compareFixes(ClusterPlan cluster) throws IOException {
+    terminal.say(StallText.STORY);
     runEachCause(cluster.with(cluster.nodes(), Fix.LAB_SETTINGS), SleepStall.ORIGINAL_LENGTH);
     StallRun original = stalls.getFirst();
-    terminal.print("The first stall again, with each fix\n\n");
-    terminal.print(StallText.FIX_HEADER + StallText.rowsWithoutFix(original));
+    terminal.say("The first stall again, with each fix\n\n");
+    terminal.say(StallText.FIX_HEADER + StallText.rowsWithoutFix(original));
     for (Fix fix : Fix.ALL) {
       ClusterPlan fixed = cluster.with(cluster.nodes(), fix.settings());
       StallRun run = run(fixed, stall(fixed, original.stall().cause(), fix.stall()));
-      terminal.print(StallText.row(fix, run));
+      terminal.say(StallText.row(fix, run));
       fixes.add(
           run.toCase(
               "%s, with a stall of %s"
                   .formatted(fix.title(), Seconds.format(fix.stall().toNanos(), 1)),
               " Drawback: %s.".formatted(fix.drawback())));
     }
-    terminal.print("\n");
-    ExitCode code = conclude();
-    return code == ExitCode.SUCCESS && !(original.outcome() instanceof StallOutcome.Stalled)
-        ? ExitCode.INCONCLUSIVE
-        : code;
+    terminal.say("\n");
   }
 
-  private ExitCode test(ClusterPlan cluster) throws IOException {
+  private void test(ClusterPlan cluster) throws IOException {
     Duration twoTimeouts = cluster.electionTimeout().multipliedBy(2);
     runEachCause(
         cluster,
         length == null
             ? Collections.max(List.of(twoTimeouts, SleepStall.ORIGINAL_LENGTH))
             : length);
-    return conclude();
   }
 
   /// Prints any other violations, the answer, and the path of the page.
-  private ExitCode conclude() throws IOException {
+  private ExitCode conclude(Path summary, RunIndex index) throws IOException {
     boolean hasBugs = printBugs();
     StallAnswer answer = StallAnswer.of(stalls);
-    terminal.print(
+    terminal.say(
         "%s\n%s"
             .formatted(answer.verdict().toUpperCase(Locale.ROOT), answer.explanation().indent(2)));
-    Path page = stalls.getFirst().folder().path().resolve("sleep-stall.html");
+    Path page = summary.resolve(Listing.Kind.REPRO.page());
     AtomicFile.write(
         page,
         new StallPage(
@@ -200,7 +213,11 @@ public final class SleepStallCommand implements Callable<Integer> {
                 stalls.stream().map(run -> run.toCase(StallText.title(run), "")).toList(),
                 fixes)
             ::write);
-    terminal.print("\n  page  %s\n".formatted(terminal.displayPath(page)));
+    index.finish(
+        hasBugs ? Status.INVALID : answer.status(),
+        List.of(answer.verdict(), answer.explanation()),
+        List.of());
+    terminal.print("\n  report  %s\n".formatted(terminal.displayPath(page)));
     if (hasBugs) {
       return ExitCode.VIOLATION;
     }
@@ -219,7 +236,7 @@ public final class SleepStallCommand implements Callable<Integer> {
           throw lackOfStatus("the statuses of the nodes have no index");
         }
         stalls.add(run);
-        terminal.print(StallText.of(run) + "\n");
+        terminal.say(StallText.of(run) + "\n");
       }
     }
   }
@@ -252,7 +269,8 @@ public final class SleepStallCommand implements Callable<Integer> {
           isInterrupted = true;
           run.stop();
         };
-    try (Closeable _ = terminal.stopOnInterrupt(stop)) {
+    try (Closeable _ = terminal.stopOnInterrupt(stop);
+        Closeable _ = new CampaignScreen(terminal).show(() -> run.progress().snapshot().step())) {
       StallRun completed = StallRun.perform(run, experiment.cluster(), stall);
       if (isInterrupted) {
         throw new InterruptedIOException("the run was interrupted");
@@ -267,7 +285,7 @@ public final class SleepStallCommand implements Callable<Integer> {
     for (StallRun run : runs) {
       for (Violation bug : run.bugs()) {
         if (printed.add(bug.id())) {
-          terminal.print("INVALID  %s\n%s".formatted(bug.describe(), reportLine(run)));
+          terminal.say("INVALID  %s\n%s".formatted(bug.describe(), reportLine(run)));
         }
       }
     }

@@ -8,6 +8,7 @@ import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.DeploymentArgument;
 import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.LatestRun;
 import dev.labrys.harness.cli.terminal.Printable;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
@@ -16,6 +17,7 @@ import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.harness.experiment.spec.SourcePaths;
 import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.experiment.store.RunSignature;
 import dev.labrys.harness.experiment.store.UntrustedOptions;
 import dev.labrys.nemesis.Feasible;
 import dev.labrys.nemesis.Plan;
@@ -36,17 +38,22 @@ import picocli.CommandLine.Parameters;
 
 /// The options of the commands that repeat a stored run.
 ///
-/// A run folder is untrusted input. Anything in it that could select code to execute requires
-/// `--trust`, and its copy of a cluster file is never used to access a cluster.
+/// A run folder without a valid [RunSignature] is untrusted input. Anything in it that could select
+/// code to execute requires `--trust`, and its copy of a cluster file is never used to access a
+/// cluster.
 final class StoredRunOptions {
-  @Parameters(paramLabel = "RUN", description = "Directory of a saved run.")
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "RUN",
+      description =
+          "Directory of a saved run. Default: the latest one, which for 'shrink' must be invalid.")
   private String run = "";
 
   @Option(
       names = "--trust",
       description =
-          "Trust the system file, image, Toxiproxy server and settings in the saved run, which"
-              + " can execute code. Without this option, the command lists them and exits.")
+          "Trust a run or a test from someone else. Its system file, image and settings can"
+              + " execute code. The runs that you have made on this machine are always trusted.")
   private boolean trust;
 
   @Option(
@@ -91,10 +98,33 @@ final class StoredRunOptions {
 
   /// Returns the folder of the run, which must have finished.
   RunFolder folder(Terminal terminal) throws IOException {
+    if (run.isEmpty()) {
+      run = LatestRun.any(terminal);
+    }
     if (!RunFolder.isRunFolder(terminal.path(run))) {
       throw CommandFailure.usage(run + " is not a run directory");
     }
     return new RunFolder(terminal.path(run)).requireFinished();
+  }
+
+  /// Like [#folder], but defaults to the latest run with a violation.
+  RunFolder failedFolder(Terminal terminal) throws IOException {
+    if (run.isEmpty()) {
+      run = LatestRun.invalid(terminal);
+    }
+    return folder(terminal);
+  }
+
+  /// Returns those of the finding's other runs that a new run, which is trusted, may inherit.
+  List<Experiment> trustedOthers(Terminal terminal) throws IOException {
+    boolean isTrusted = isTrusted(terminal);
+    return folder(terminal).readOthers().stream()
+        .filter(other -> isTrusted || UntrustedOptions.of(other.cluster()).isEmpty())
+        .toList();
+  }
+
+  private boolean isTrusted(Terminal terminal) {
+    return trust || RunSignature.isValid(new RunFolder(terminal.path(run)));
   }
 
   /// Returns the experiment to repeat, after the same checks as in `labrys run`.
@@ -113,7 +143,9 @@ final class StoredRunOptions {
     if (system != null && cluster.running().isEmpty()) {
       chosen.add(SourcePaths.SYSTEM);
     }
-    requireTrust(UntrustedOptions.of(cluster, chosen));
+    if (!isTrusted(terminal)) {
+      requireTrust(UntrustedOptions.of(cluster, chosen));
+    }
     for (Map.Entry<String, Path> source :
         SourcePaths.of(cluster.system(), cluster.settings()).entrySet()) {
       if (!chosen.contains(source.getKey()) && cluster.running().isEmpty()) {
@@ -193,7 +225,7 @@ final class StoredRunOptions {
   }
 
   private void requireTrust(List<String> untrusted) {
-    if (!trust && !untrusted.isEmpty()) {
+    if (!untrusted.isEmpty()) {
       StringBuilder message = new StringBuilder(run + " has options that can execute code:\n");
       untrusted.forEach(option -> message.append("  ").append(Printable.line(option)).append('\n'));
       throw CommandFailure.usage(message + "If you trust them, add --trust.");

@@ -1,10 +1,14 @@
 package dev.labrys.harness.cli.run;
 
+import dev.labrys.harness.campaign.Monitor;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.spec.KnownFinding;
+import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.Summary;
+import dev.labrys.harness.results.Nights;
+import dev.labrys.harness.results.Results;
 import dev.labrys.harness.suite.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,10 +79,40 @@ public final class SuiteAcceptCommand implements Callable<Integer> {
     Path path = terminal.path(file);
     String updated = updated(Files.readAllLines(path), KnownFinding.of(finding, issue, date()));
     // Validate before writing the file.
-    Suite.parse(path.toAbsolutePath().normalize(), updated);
+    Suite suite = Suite.parse(path.toAbsolutePath().normalize(), updated);
     Files.writeString(path, updated);
     terminal.print("accepted until %s: %s%n".formatted(until, finding));
+    predict(suite);
     return ExitCode.SUCCESS.code();
+  }
+
+  /// Says whether a night like the last one would pass now.
+  private void predict(Suite suite) throws IOException {
+    Results last =
+        Nights.read(terminal.folder(shared.out()), suite.name(), Monitor.NONE)
+            .results()
+            .getLast()
+            .accepting(suite.known().stream().filter(entry -> !entry.hasExpired()).toList());
+    if (last.verdict().passes()) {
+      terminal.say("A night like the last one would now be valid.");
+      return;
+    }
+    Layout text =
+        new Layout(terminal.style())
+            .paragraph(
+                Layout.Tone.WARNING,
+                "",
+                "The suite will stay red: a night like the last one would be %s."
+                    .formatted(last.status().word()));
+    last.total().found().forEach(other -> text.field("finding", other.id() + " is not accepted"));
+    last.verdict().reasons().forEach(reason -> text.field("problem", reason));
+    if (last.tests().stream()
+        .anyMatch(part -> !part.verdict().isDecided() && part.tally().runsWith(finding) > 0)) {
+      text.text(
+          "If the finding is rare, further runs make up for it. If most runs show it, remove that"
+              + " combination, or give its system 'expect: violation'.");
+    }
+    terminal.print(text);
   }
 
   /// Adds `known` at the top of the suite's list, in place of an earlier acceptance of the same

@@ -17,6 +17,7 @@ import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.results.Nights;
 import dev.labrys.harness.results.Part;
 import dev.labrys.harness.results.Results;
+import dev.labrys.harness.results.RunIndex;
 import dev.labrys.harness.suite.Suite;
 import dev.labrys.harness.suite.SuiteRun;
 import dev.labrys.history.Seed;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -53,14 +55,13 @@ import picocli.CommandLine.ScopeType;
       "  labrys suite run nightly.yaml"
     })
 public final class SuiteCommand {
-  static final String DEFAULT_OUT = "suite-runs";
 
   @Option(
       names = {"-o", "--out"},
       paramLabel = "DIR",
       scope = ScopeType.INHERIT,
       description = "Directory that holds the results of suite runs. Default: ${DEFAULT-VALUE}.")
-  private String out = DEFAULT_OUT;
+  private String out = RunIndex.DEFAULT_DIRECTORY;
 
   String out() {
     return out;
@@ -89,12 +90,12 @@ public final class SuiteCommand {
       name = "run",
       header = "Run a suite.",
       description =
-          "Runs each combination until it has a verdict, at most four times, or repeatedly until"
-              + " the time budget is used up. Exits with 0 only if every combination ran and had"
-              + " the expected result.",
+          "Runs each combination until it is valid or invalid, at most four times, or repeatedly"
+              + " until the time budget is used up. Exits with 0 only if every combination ran and"
+              + " had the expected result.",
       footer = {
         "  # Run for six hours",
-        "  labrys suite run nightly.yaml --budget 6h",
+        "  labrys suite run nightly.yaml --time 6h",
         "",
         "  # Run the second of eight shards",
         "  labrys suite run nightly.yaml --shard 2/8"
@@ -109,11 +110,11 @@ public final class SuiteCommand {
     private String file = "";
 
     @Option(
-        names = "--budget",
+        names = {"-t", "--time"},
         paramLabel = "TIME",
         description =
-            "Total time for all runs. Default: 'budget' from the suite file; if unset, each"
-                + " combination runs until it has a verdict.")
+            "Total time for all runs, not the file's 'time' for each. Default: its 'budget'; if"
+                + " unset, each combination runs until it is valid or invalid.")
     private @Nullable Duration budget;
 
     @Option(
@@ -154,11 +155,14 @@ public final class SuiteCommand {
 
     @Option(
         names = "--history",
+        hidden = true,
         paramLabel = "DIR",
         description =
             "Directory with the merged results of earlier suite runs, for a shard. Default: the"
                 + " value of --out.")
     private @Nullable String history;
+
+    @Mixin private NotifyOptions notifications = new NotifyOptions();
 
     public Run(Terminal terminal, Drivers drivers) {
       this.terminal = terminal;
@@ -184,13 +188,16 @@ public final class SuiteCommand {
       screen.showExpired(suite.known());
       SuiteRun run = prepare(suite, options, screen);
       Deadline deadline = Deadline.none();
-      try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt)) {
+      try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt);
+          Closeable _ = screen.list(run.folder(), run.results().origin())) {
         Results results = run.perform(deadline);
         if (!results.isFinished()) {
           screen.log("interrupted; to continue, repeat the command with --resume");
         }
         Nights.prune(out, suite.name(), suite.maxBytes());
-        return screen.conclude(results, run.earlier(), run.folder(), Map.of());
+        int code = screen.conclude(results, run.earlier(), run.folder(), Map.of());
+        notifications.send(terminal, results, run.earlier(), run.folder());
+        return code;
       }
     }
 

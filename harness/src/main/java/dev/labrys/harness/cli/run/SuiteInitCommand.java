@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 
 /// `labrys suite init`: creates a suite file.
 @Command(
@@ -19,8 +18,6 @@ import picocli.CommandLine.ParentCommand;
     description = "Writes a starter suite that tests labrys-raft.")
 public final class SuiteInitCommand implements Callable<Integer> {
   private final Terminal terminal;
-
-  @ParentCommand private SuiteCommand shared = new SuiteCommand();
 
   @Parameters(paramLabel = "FILE", description = "Suite file to create.")
   private String file = "";
@@ -38,9 +35,9 @@ public final class SuiteInitCommand implements Callable<Integer> {
     Files.writeString(
         path,
         """
-        # See docs/how-to/nightly.md. Run it with: labrys suite run %s --out %s
+        # See docs/how-to/nightly.md. Run it with: labrys suite run %s
         suite: %s
-        # Total time for all runs. If unset, each combination runs until it has a verdict.
+        # Total time for all runs. If unset, each combination runs until it is valid or invalid.
         # budget: 6h
         time: 30s
         systems:
@@ -53,7 +50,7 @@ public final class SuiteInitCommand implements Callable<Integer> {
         faults: [partition, kill, pause]
         nodes: [3]
         """
-            .formatted(file, shared.out(), name(path)));
+            .formatted(file, name(path)));
     terminal.print("wrote %s%n".formatted(file));
     return ExitCode.SUCCESS.code();
   }

@@ -37,7 +37,7 @@ public final class SuiteWhyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    terminal.print(SummaryText.explain(shared.finding(terminal, file, finding)));
+    terminal.print(SummaryText.explain(shared.finding(terminal, file, finding), terminal.style()));
     return ExitCode.SUCCESS.code();
   }
 }

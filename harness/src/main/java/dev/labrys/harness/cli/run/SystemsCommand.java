@@ -46,10 +46,10 @@ public final class SystemsCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     for (SystemUnderTest system : Systems.all()) {
-      terminal.print("%-17s %s%n".formatted(system.name(), system.description()));
-      missing(system).forEach(line -> terminal.print("%-17s ! %s%n".formatted("", line)));
+      terminal.say("%-17s %s%n".formatted(system.name(), system.description()));
+      missing(system).forEach(line -> terminal.say("%-17s ! %s%n".formatted("", line)));
     }
-    terminal.print(
+    terminal.say(
         "%-17s your own system; create the file with 'labrys systems new'%n"
             .formatted("FILE.yaml"));
     return ExitCode.SUCCESS.code();

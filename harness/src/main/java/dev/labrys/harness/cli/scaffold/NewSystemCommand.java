@@ -86,7 +86,8 @@ public final class NewSystemCommand implements Callable<Integer> {
       next = "hunt " + file;
     } else {
       addServer(scaffold, language(directory));
-      next = "run " + file + " --nodes 3";
+      // The placeholder has no traffic between its nodes, so network faults would test nothing.
+      next = "run " + file + " --nodes 3 --faults kill,pause";
     }
 
     scaffold.note("Try it:\n  labrys systems check %s\n  labrys %s".formatted(file, next));

@@ -8,8 +8,8 @@ import java.util.List;
 /// with the worst code.
 public enum ExitCode {
   SUCCESS(0, "valid", "valid, or the command succeeded"),
-  VACUOUS(3, "vacuous", "vacuous: nothing was tested"),
-  UNKNOWN(2, "unknown", "unknown: the checker ran out of time or memory"),
+  VACUOUS(3, "vacuous", "inconclusive: too little was tested"),
+  UNKNOWN(2, "unknown", "inconclusive: the checker ran out of time or memory"),
   INCONCLUSIVE(4, "inconclusive", "inconclusive: the harness failed or the machine was overloaded"),
   USAGE(64, "error", "usage error or malformed input"),
   UNAVAILABLE(69, "error", "a required program or resource is unavailable"),
@@ -48,7 +48,12 @@ public enum ExitCode {
     return code;
   }
 
-  /// Returns the verdict in one word.
+  /// Returns the [word][Status#word] that people see for this result.
+  public String verdict() {
+    return this == VACUOUS || this == UNKNOWN ? INCONCLUSIVE.word : word;
+  }
+
+  /// Returns the name of this result in JSON.
   public String word() {
     return word;
   }

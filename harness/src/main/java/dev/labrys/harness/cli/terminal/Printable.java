@@ -12,8 +12,12 @@ public final class Printable {
     text.codePoints()
         .forEach(next ->
             escaped.append(isUnsafe(next) ? "\\u%04x".formatted(next) : Character.toString(next)));
-    // GitHub Actions would execute such a line as a command.
-    return escaped.toString().replaceAll("(?m)^(\\h*)::(?=[a-zA-Z][\\w-]*( .*)?::)", "$1: :");
+    return withoutCommands(escaped.toString());
+  }
+
+  /// Breaks up the lines that GitHub Actions would execute as commands.
+  static String withoutCommands(String text) {
+    return text.replaceAll("(?m)^(\\h*)::(?=[a-zA-Z][\\w-]*( .*)?::)", "$1: :");
   }
 
   /// Returns `text` on a single line, with line feeds and tabs escaped, too.

@@ -1,16 +1,16 @@
 package dev.labrys.harness.cli.terminal;
 
+import java.util.List;
+
 /// A progress line that is updated in place. Prints nothing unless standard error is a terminal.
 ///
 /// Thread-safe, because an interrupt clears it from another thread.
 public final class ProgressLine {
   private static final int BAR_WIDTH = 24;
   private static final int MAX_NAME_LENGTH = 44;
-  private static final String START_OF_LINE = "\r\u001b[K";
 
   private final Terminal terminal;
   private final int total;
-  private boolean drawn;
 
   /// Creates a progress line for an unknown number of items.
   public ProgressLine(Terminal terminal) {
@@ -23,7 +23,7 @@ public final class ProgressLine {
   }
 
   /// Shows that `done` items are done, and the name of the current one.
-  public synchronized void show(int done, String name) {
+  public void show(int done, String name) {
     int filled = done * BAR_WIDTH / total;
     show(
         "[%s%s] %d/%d %s"
@@ -36,19 +36,12 @@ public final class ProgressLine {
   }
 
   /// Replaces the line with `text`.
-  public synchronized void show(String text) {
-    if (terminal.showsProgress()) {
-      terminal.draw(START_OF_LINE + text);
-      drawn = true;
-    }
+  public void show(String text) {
+    terminal.showStatus(List.of(text));
   }
 
-  /// Clears the line for other output.
-  public synchronized void clear() {
-    if (drawn) {
-      terminal.draw(START_OF_LINE);
-      drawn = false;
-    }
+  public void clear() {
+    terminal.showStatus(List.of());
   }
 
   private static String truncate(String name) {

@@ -1,8 +1,10 @@
 package dev.labrys.harness.cli.terminal;
 
 import dev.labrys.harness.experiment.spec.ClusterSelection;
+import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.systemfile.Systems;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.Console;
 import java.io.FileDescriptor;
@@ -18,21 +20,30 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// The standard streams of a command, with the features of the terminal. Text is escaped here
 /// ([Printable]).
 public final class Terminal {
   private static final int SHUTDOWN_TIMEOUT_SECONDS = 30;
 
+  private static final String PREFIX = "labrys: ";
+  private static final String CURSOR_UP = "\u001b[A";
+  private static final String CLEAR_BELOW = "\r\u001b[J";
+
   private final Streams streams;
   private final Set<Feature> features;
   private final Path directory;
   private final Map<String, String> environment;
+  private int statusLines;
+  private final int width;
+  private boolean isVerbose;
   private volatile Runnable interruptHandler = () -> {};
 
   /// Standard input, output and error.
@@ -57,6 +68,16 @@ public final class Terminal {
     this.streams = streams;
     this.features = features;
     this.directory = directory;
+    this.isVerbose = "1".equals(environment.get("LABRYS_VERBOSE"));
+    String columns = environment.getOrDefault("COLUMNS", "");
+    if (columns.matches("[1-9]\\d{1,3}")) {
+      width = Integer.parseInt(columns);
+    } else if (showsProgress()) {
+      width = new UsageMessageSpec().autoWidth(true).width();
+    } else {
+      // A pipe gets whole lines, which programs can search.
+      width = Integer.MAX_VALUE;
+    }
   }
 
   /// Returns the terminal of this process. It uses UTF-8 in every locale, because the output is
@@ -142,7 +163,7 @@ public final class Terminal {
   }
 
   /// Returns whether standard output supports color.
-  public boolean supportsColor() {
+  private boolean supportsColor() {
     return features.contains(Feature.COLOR);
   }
 
@@ -150,28 +171,82 @@ public final class Terminal {
     return features.contains(Feature.PROGRESS);
   }
 
-  /// Prints escaped text to standard output.
+  public Layout.Style style() {
+    return new Layout.Style(width, supportsColor(), isVerbose);
+  }
+
+  public void setVerbose() {
+    isVerbose = true;
+  }
+
+  /// Prints data, such as JSON or a script, to standard output. It is escaped, but not wrapped.
   public void print(String text) {
-    streams.out().print(Printable.of(text));
-    streams.out().flush();
+    printAsIs(Printable.of(text));
+  }
+
+  public void print(Layout layout) {
+    printAsIs(Printable.withoutCommands(layout.toString()));
+  }
+
+  /// Prints whole lines of prose or of a table to standard output, wrapped to the terminal's width.
+  public void say(String lines) {
+    print(new Layout(style()).text(lines));
   }
 
   /// Prints text to standard output that is already escaped.
-  public void printAsIs(String text) {
+  public synchronized void printAsIs(String text) {
+    showStatus(List.of());
     streams.out().print(text);
     streams.out().flush();
   }
 
-  /// Prints escaped text to standard error.
-  public void warn(String text) {
-    streams.err().print(Printable.of(text));
+  /// Prints whole lines to standard error, wrapped to the terminal's width.
+  public synchronized void warn(String lines) {
+    showStatus(List.of());
+    Layout layout = new Layout(style());
+    for (String line : lines.lines().toList()) {
+      if (line.startsWith(PREFIX)) {
+        layout.paragraph(Layout.Tone.NORMAL, PREFIX, line.substring(PREFIX.length()));
+      } else {
+        layout.text(line + "\n");
+      }
+    }
+    streams.err().print(Printable.withoutCommands(layout.toString()));
     streams.err().flush();
   }
 
-  /// Prints control sequences to standard error.
-  public void draw(String text) {
-    streams.err().print(text);
+  /// Replaces the lines of progress below the output, if this is a terminal. Any other output
+  /// removes them first.
+  public synchronized void showStatus(List<String> lines) {
+    if (!showsProgress() || (statusLines == 0 && lines.isEmpty())) {
+      return;
+    }
+    StringBuilder drawing = new StringBuilder(CURSOR_UP.repeat(statusLines)).append(CLEAR_BELOW);
+    for (String text : lines) {
+      String line = Printable.line(text);
+      drawing
+          .append(line.length() < width ? line : line.substring(0, width - 2) + "…")
+          .append('\n');
+    }
+    statusLines = lines.size();
+    streams.err().print(drawing);
     streams.err().flush();
+  }
+
+  /// Passes what builds and libraries print on [System#err] to [#warn], so that it does not collide
+  /// with the lines of progress.
+  public void captureSystemErr() {
+    ByteArrayOutputStream lines =
+        new ByteArrayOutputStream() {
+          @Override
+          public synchronized void flush() {
+            if (count > 0 && buf[count - 1] == '\n') {
+              warn(toString(StandardCharsets.UTF_8));
+              reset();
+            }
+          }
+        };
+    System.setErr(new PrintStream(lines, true, StandardCharsets.UTF_8));
   }
 
   /// Returns standard output, for binary data and for the help, which picocli may color.

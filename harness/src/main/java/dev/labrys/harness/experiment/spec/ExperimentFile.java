@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.labrys.checker.run.RunCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
@@ -239,12 +240,13 @@ public record ExperimentFile(
   }
 
   /// Returns all fields and the versions for a report, with keys such as `load.rate`.
-  public RunReport.Setup setup(List<String> remarks) {
+  public RunReport.Setup setup(RunCheck check) {
     List<RunReport.Setting> configuration = flatten("", JsonFiles.tree(this));
     configuration.removeIf(setting -> setting.key().startsWith("versions."));
     List<RunReport.Setting> known = flatten("", JsonFiles.tree(versions));
     known.remove(new RunReport.Setting("system", ""));
-    return new RunReport.Setup(configuration, known, remarks);
+    return new RunReport.Setup(
+        configuration, known, check.remarks(), check.invariants().size(), check.coverage());
   }
 
   private static List<RunReport.Setting> flatten(String prefix, JsonNode object) {

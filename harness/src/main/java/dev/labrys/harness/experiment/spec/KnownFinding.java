@@ -96,7 +96,7 @@ public record KnownFinding(
     }
   }
 
-  boolean appliesIn(Circumstances circumstances) {
+  public boolean appliesIn(Circumstances circumstances) {
     return matchesVersion(circumstances.version())
         && set.keySet().stream().allMatch(name -> matchesSetting(name, circumstances))
         && circumstances.faults().containsAll(faults);

@@ -2,22 +2,26 @@ package dev.labrys.harness.experiment.store;
 
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.RunBudget;
-import dev.labrys.history.record.Guarantee;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Formats the commands that repeat or shrink a run.
-///
-/// @param isOwnRun whether this process has performed the run. Only then do the commands include
-///   `--trust`, if they need it.
-public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) {
+public record Replay(Experiment experiment, RunFolder folder) {
 
   /// Returns the name by which Labrys was started, which the launcher passes as a system property.
   public static String launcher() {
-    return System.getProperty("labrys.command", "labrys");
+    Path launcher = Path.of(System.getProperty("labrys.command", "labrys"));
+    // A shell passes the whole path of a script that it has found on the PATH.
+    Optional<Path> found =
+        Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
+            .map(folder -> Path.of(folder, "labrys"))
+            .filter(Files::isExecutable)
+            .findFirst();
+    return found.equals(Optional.of(launcher)) ? "labrys" : launcher.toString();
   }
 
   /// Returns the command that repeats a run with the same fault plan.
@@ -41,14 +45,6 @@ public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) 
     return command() + " --exact-faults";
   }
 
-  /// Returns the command that makes a regression test of a simulated run, or that tests a fix with
-  /// a real one.
-  public String regressionTest() {
-    return experiment.cluster().deployment().has(Guarantee.REPEATABLE)
-        ? command("keep")
-        : command() + " --seeds " + defaultSeeds(experiment);
-  }
-
   /// Returns the number of new seeds with which a fix is tested.
   public static int defaultSeeds(Experiment experiment) {
     return RunBudget.of(experiment.cluster().deployment()).fixSeeds();
@@ -70,11 +66,7 @@ public record Replay(Experiment experiment, RunFolder folder, boolean isOwnRun) 
 
   /// Returns the options that any command needs to repeat the run.
   public List<String> options() {
-    List<String> options = new ArrayList<>(clusterOptions(experiment));
-    if (isOwnRun && !UntrustedOptions.of(experiment.cluster()).isEmpty()) {
-      options.add("--trust");
-    }
-    return options;
+    return clusterOptions(experiment);
   }
 
   /// Adds an option and its value, quoted for a shell if necessary.

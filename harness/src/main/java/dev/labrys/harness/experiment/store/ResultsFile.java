@@ -85,7 +85,7 @@ public record ResultsFile(
         report.latencies().functions(),
         report.faults().stream().map(Fault::of).toList(),
         report.stalls().longestNanos(),
-        report.setup().remarks(),
+        report.setup().allRemarks(),
         report.run().replay(),
         report.availability().longestOutage().map(Interval::nanos).orElse(0L));
   }

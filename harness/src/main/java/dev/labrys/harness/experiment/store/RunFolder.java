@@ -94,7 +94,7 @@ public record RunFolder(Path path) {
   }
 
   /// Returns whether the name begins with a time, like those that [#create] chooses.
-  boolean hasGeneratedName() {
+  public boolean hasGeneratedName() {
     return name().matches("\\d{8}T\\d{6}-.*");
   }
 
@@ -121,6 +121,7 @@ public record RunFolder(Path path) {
                     huntContext(),
                     target(),
                     sourceLines(),
+                    hints(),
                     history(),
                     mark(),
                     nodes()),
@@ -174,9 +175,10 @@ public record RunFolder(Path path) {
     return others;
   }
 
-  /// Adds to the [other runs][#readOthers], up to a limit.
+  /// Adds to the [other runs][#readOthers], up to a limit. They become trusted if this run is.
   public void addOthers(List<Experiment> others) throws IOException {
     List<Experiment> saved = readOthers();
+    boolean isSigned = RunSignature.isValid(this);
     int count = saved.size();
     for (Experiment experiment :
         others.stream()
@@ -185,6 +187,17 @@ public record RunFolder(Path path) {
             .toList()) {
       ExperimentFile.of(experiment, false).write(other(++count));
     }
+    if (isSigned) {
+      RunSignature.write(this);
+    }
+  }
+
+  /// Returns the files of this run's experiment and of the others.
+  List<Path> experimentFiles() {
+    return Stream.concat(
+            Stream.of(experiment()),
+            IntStream.rangeClosed(1, MAX_OTHERS).mapToObj(this::other).filter(Files::exists))
+        .toList();
   }
 
   private Path other(int number) {
@@ -194,6 +207,14 @@ public record RunFolder(Path path) {
   /// The lines of source code that the stories refer to.
   public Path sourceLines() {
     return path.resolve("source-lines.json");
+  }
+
+  /// The functions in which the cause of a violation may be.
+  public record Hints(Violation.Id violation, List<String> sentences) {}
+
+  /// Returns the file with the [Hints], which exists if a hunt has computed them.
+  public Path hints() {
+    return path.resolve("hints.json");
   }
 
   /// The record of the run.

@@ -45,10 +45,7 @@ public final class RunStore {
   /// Deletes finished runs until the rest fit in `maxBytes`, oldest first and those with a
   /// violation last.
   public static void prune(List<RunFolder> runs, long maxBytes) throws IOException {
-    long bytes = 0;
-    for (RunFolder run : runs) {
-      bytes += bytes(run.path());
-    }
+    long bytes = bytes(runs);
     List<RunFolder> ordered = new ArrayList<>(runs);
     ordered.sort(Comparator.comparing(RunStore::isInvalid).thenComparing(OLDEST_FIRST));
     for (RunFolder run : ordered) {
@@ -96,6 +93,15 @@ public final class RunStore {
       // The run has no verdict, because it is in progress or was killed.
       return false;
     }
+  }
+
+  /// Returns the total size of the runs that still exist.
+  public static long bytes(List<RunFolder> runs) throws IOException {
+    long bytes = 0;
+    for (RunFolder run : runs) {
+      bytes += bytes(run.path());
+    }
+    return bytes;
   }
 
   private static long bytes(Path folder) throws IOException {

@@ -133,7 +133,7 @@ final class Actions {
   private void addMessages() {
     Message response = moment.received == null ? null : moment.received.response;
     Predicate<Message> answers =
-        message -> message.request != null && message.request.equals(moment.received);
+        message -> message.isRequestCertain && Objects.equals(message.request, moment.received);
     moment.sent.stream()
         .filter(answers)
         .forEach(message -> actions.add(new Action.Responds(message, false)));
@@ -141,6 +141,7 @@ final class Actions {
         .filter(answers.negate())
         .forEach(message -> actions.add(new Action.Sends(message)));
     if (response != null
+        && response.isRequestCertain
         && response.sender.order > moment.order
         && moment.sent.stream().noneMatch(answers)) {
       actions.add(new Action.Responds(response, true));

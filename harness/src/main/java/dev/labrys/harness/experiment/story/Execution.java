@@ -15,7 +15,6 @@ import dev.labrys.sdk.node.Summary;
 import dev.labrys.simulator.ReplicaState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -42,7 +41,6 @@ final class Execution implements Observer {
   /// If there are more moments, the older half is discarded.
   private static final int MAX_MOMENTS = 400_000;
 
-  private static final int MAX_PENDING_REQUESTS = 64;
   private static final int MAX_RECEIPTS = 1_000;
 
   private final Set<Feature> features;
@@ -80,7 +78,7 @@ final class Execution implements Observer {
 
   /// Where a node is in the recording.
   private static final class NodeCursor {
-    private final Deque<Message> pendingRequests = new ArrayDeque<>();
+    private final OpenRequests requests = new OpenRequests();
 
     /// The writes that each pending sync covers, and those that are not synced.
     private final Deque<List<Moment.Write>> syncs = new ArrayDeque<>();
@@ -95,12 +93,6 @@ final class Execution implements Observer {
     private Output.@Nullable Fsync fsync;
     private long step;
     private boolean hasPanicked;
-
-    private void answer(Message request, Message response) {
-      pendingRequests.remove(request);
-      response.request = request;
-      request.response = response;
-    }
 
     /// Returns the writes that no completed sync covers.
     ///
@@ -184,10 +176,7 @@ final class Execution implements Observer {
       moment.isDuplicate = message.receiver != null && !has(Feature.UNORDERED);
       message.receiver = Objects.requireNonNullElse(message.receiver, moment);
       if (message.summary.isRequest()) {
-        cursor.pendingRequests.addFirst(message);
-        if (cursor.pendingRequests.size() > MAX_PENDING_REQUESTS) {
-          cursor.pendingRequests.removeLast();
-        }
+        cursor.requests.add(message);
       }
     } else if (input instanceof Input.Synced(long id)
         && id != Input.Synced.FAILED
@@ -361,58 +350,7 @@ final class Execution implements Observer {
     moment.source = "";
     moment.sent.add(message);
     messages.put(++sends, message);
-    // Some libraries acknowledge a snapshot as they do entries.
-    Optional<Message> snapshot =
-        cursor.pendingRequests.stream()
-            .filter(request -> request.from() == send.to())
-            .findFirst()
-            .filter(request ->
-                request.summary.kind() == Summary.Kind.SNAPSHOT_REQUEST
-                    && message.isAcknowledgment()
-                    && request.summary.index() == send.summary().index()
-                    && request.summary.term() == send.summary().term());
-    if (snapshot.isPresent()) {
-      cursor.answer(snapshot.get(), message);
-      return;
-    }
-    // The most recent request comes first. An acknowledgment belongs to the one with its entries.
-    List<Message> candidates =
-        cursor.pendingRequests.stream()
-            .filter(
-                request -> request.from() == send.to() && send.summary().answers(request.summary))
-            .filter(request ->
-                !send.summary().isOk() || request.summary.term() == send.summary().term())
-            .toList();
-    List<Message> fitting =
-        candidates.stream()
-            .filter(
-                request -> message.isAcknowledgment() && fitsIndex(send.summary(), request.summary))
-            .toList();
-    List<Message> requests = fitting.isEmpty() ? candidates : fitting;
-    requests.stream()
-        .filter(request -> request.equals(moment.received))
-        .findFirst()
-        .or(() ->
-            requests.reversed().stream()
-                .filter(request ->
-                    message.isAcknowledgment() && request.summary.index() < send.summary().index())
-                .max(Comparator.comparingLong(request -> request.summary.index())))
-        .or(() ->
-            requests.stream()
-                .filter(request -> request.summary.index() < send.summary().index())
-                .findFirst())
-        .or(() ->
-            requests.stream()
-                .filter(request -> request.summary.term() == send.summary().term())
-                .findFirst())
-        .or(() -> requests.stream().findFirst())
-        .ifPresent(request -> cursor.answer(request, message));
-  }
-
-  /// A heartbeat without a previous entry may overtake other requests, and its answer has no index.
-  private static boolean fitsIndex(Summary acknowledgment, Summary request) {
-    return request.index() <= acknowledgment.index()
-        && (request.index() > 0) == (acknowledgment.index() > 0);
+    cursor.requests.match(message);
   }
 
   @Override
@@ -437,7 +375,7 @@ final class Execution implements Observer {
     crash.isPanic = cursor.hasPanicked;
     cursor.hasPanicked = false;
     cursor.fsync = null;
-    cursor.pendingRequests.clear();
+    cursor.requests.clear();
     cursor.syncs.clear();
     cursor.unsynced.clear();
     check(observer -> observer.crashed(nanos, node));

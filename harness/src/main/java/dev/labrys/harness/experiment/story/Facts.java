@@ -73,6 +73,17 @@ record Facts(
     return execution.lastActive().isPresent() && !execution.has(Feature.PROCESS);
   }
 
+  /// Returns the write that the violation says was lost, if a search has found the violation.
+  Optional<Operation> lostWrite() {
+    return report.checkResults().stream()
+        .filter(result -> result.violation().equals(Optional.of(violation)))
+        .flatMap(result ->
+            result instanceof CheckResult.Checked checked
+                ? checked.lostWrite().stream()
+                : Stream.empty())
+        .findFirst();
+  }
+
   /// Returns the operations that contradict each other, in the order in which they ended.
   List<Operation> operations() {
     return report.checkResults().stream()

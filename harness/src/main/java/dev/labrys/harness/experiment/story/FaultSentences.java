@@ -35,7 +35,7 @@ public record FaultSentences(int size) {
           case STAGGERED ->
               named(
                   change.fault(),
-                  "began at %s, and reaches its last node"
+                  "takes effect on the last of them, having begun at %s"
                       .formatted(Wording.time(change.recorded().startNanos())),
                   "ends");
           case MASKED ->

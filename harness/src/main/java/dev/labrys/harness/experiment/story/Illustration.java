@@ -3,23 +3,32 @@ package dev.labrys.harness.experiment.story;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.Story;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodePeriod;
+import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.Timed;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Summary;
 import dev.labrys.simulator.ReplicaState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,6 +53,9 @@ final class Illustration {
   private final List<Moment> moments;
   private final long originNanos;
   private final boolean hasMemberChanges;
+
+  /// The times at which each node has reported its status.
+  private final Map<String, NavigableSet<Long>> polls = new HashMap<>();
 
   /// A message and its receiver, which is null if it has not arrived.
   private record Delivery(Message message, @Nullable Moment receiver) {}
@@ -102,7 +114,9 @@ final class Illustration {
               moment == null || moment.isCrash() ? 0 : moment.step,
               moment == null || isContext ? List.of() : facts.log(moment),
               omitted,
-              replicas));
+              replicas,
+              exchanges(line),
+              Optional.ofNullable(moment).flatMap(this::origin)));
     }
     List<Story.Message> messages =
         deliveries.entrySet().stream()
@@ -114,7 +128,54 @@ final class Illustration {
         indexes,
         steps,
         messages,
-        selection.notes.stream().map(wording::of).toList());
+        notes(Predicate.not(Illustration::isBackground)),
+        notes(Illustration::isBackground),
+        List.of());
+  }
+
+  private List<String> notes(Predicate<Fact> filter) {
+    return selection.notes.stream().filter(filter).map(wording::of).toList();
+  }
+
+  private static boolean isBackground(Fact note) {
+    return note instanceof Fact.Adversary || note instanceof Fact.ChangedSettings;
+  }
+
+  /// Returns where a queued reply was produced, or else the message that a moment receives.
+  private Optional<Story.Origin> origin(Moment moment) {
+    return moment.sent.stream()
+        .map(message -> message.origin)
+        .filter(origin -> origin.step < moment.step)
+        .min(Comparator.comparingLong(origin -> origin.step))
+        .or(() -> Optional.ofNullable(moment.received).map(message -> message.origin))
+        .map(origin -> new Story.Origin(origin.node, origin.nanos - originNanos, origin.step));
+  }
+
+  private List<Story.Exchange> exchanges(Line line) {
+    List<Story.Exchange> exchanges = new ArrayList<>();
+    if (line.fact() instanceof Fact.Call call) {
+      String node = facts.record().history().routes().get(call.operation().index()).lastNode();
+      boolean hasReply = call.operation().isOk() && !call.isPending();
+      exchanges.add(
+          new Story.Exchange(
+              hasReply ? events.setup().nodes().indexOf(node) + 1 : 0, true, Wording.label(call)));
+    } else if (line.fact() instanceof Fact.Step step) {
+      if (step.moment().input instanceof Input.Request && !step.moment().isContinuation) {
+        exchanges.add(new Story.Exchange(line.node(), false, "request"));
+      }
+      if (!step.moment().replies.isEmpty()) {
+        exchanges.add(
+            new Story.Exchange(
+                line.node(),
+                true,
+                step.remarks().stream()
+                    .filter(Fact.Call.class::isInstance)
+                    .map(call -> Wording.label((Fact.Call) call))
+                    .findFirst()
+                    .orElse("reply")));
+      }
+    }
+    return exchanges;
   }
 
   private List<Line> withContext(List<Line> selected) {
@@ -350,7 +411,7 @@ final class Illustration {
                         .isEmpty())
             .map(node -> observed(node, nanos, 0));
     return new Story.Replica(
-        moment.isCrash()
+        isDown(moment, nanos)
             ? "down"
             : hasState ? Sentences.role(state.role()) : polled.map(Story.Replica::role).orElse(""),
         hasState ? state.term() : polled.map(Story.Replica::term).orElse(-1L),
@@ -369,14 +430,15 @@ final class Illustration {
                 index <= log.snapshotIndex()
                     ? Story.Replica.COMPACTED
                     : index > log.lastIndex() ? Story.Replica.ABSENT : log.termAt(index))
-            .toList());
+            .toList(),
+        polled.map(Story.Replica::polledNanos).orElse(-1L));
   }
 
   /// Returns the last status of a node that was observed by polling.
   private Story.Replica observed(String node, long nanos, int columns) {
     Optional<NodePeriod> seen = period(node, nanos);
     String role =
-        switch (seen.map(NodePeriod::condition).orElse(NodePeriod.Condition.UNKNOWN)) {
+        switch (condition(node, nanos)) {
           case LEADER -> "leader";
           case FOLLOWER -> "follower";
           case UNRESPONSIVE -> "unresponsive";
@@ -393,7 +455,47 @@ final class Illustration {
         -1,
         -1,
         "",
-        Collections.nCopies(columns, Story.Replica.ABSENT));
+        Collections.nCopies(columns, Story.Replica.ABSENT),
+        seen.filter(NodePeriod::hasStatus).map(_ -> polls(node).floor(nanos)).orElse(-1L));
+  }
+
+  /// A poll notices the beginning and the end of a fault only later than the record of that fault.
+  private NodePeriod.Condition condition(String node, long nanos) {
+    List<RecordedFault> active =
+        events.faults().stream()
+            .filter(fault ->
+                fault.targets(node) && fault.activeNanos() <= nanos && nanos < fault.healingNanos())
+            .toList();
+    NodePeriod.Condition seen =
+        period(node, nanos).map(NodePeriod::condition).orElse(NodePeriod.Condition.UNKNOWN);
+    if (seen == NodePeriod.Condition.DOWN || active.stream().anyMatch(Faults::onlyStopsProcess)) {
+      return NodePeriod.Condition.DOWN;
+    }
+    if (active.stream().anyMatch(fault -> fault.has(FaultEffect.PAUSES_PROCESS))) {
+      return NodePeriod.Condition.PAUSED;
+    }
+    return seen == NodePeriod.Condition.PAUSED ? NodePeriod.Condition.UNKNOWN : seen;
+  }
+
+  private NavigableSet<Long> polls(String node) {
+    return polls.computeIfAbsent(
+        node,
+        _ ->
+            events.all(Entry.Polled.class).stream()
+                .filter(
+                    poll -> poll.entry().node().equals(node) && poll.entry().status().isPresent())
+                .map(Timed::nanos)
+                .collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  /// A real node can't report that it was killed, so only polling shows that its state is outdated.
+  private boolean isDown(Moment last, long nanos) {
+    return last.isCrash()
+        || period(report.nodes().get(last.node - 1).name(), nanos)
+            .filter(seen ->
+                seen.condition() == NodePeriod.Condition.DOWN
+                    && seen.interval().fromNanos() > last.nanos - originNanos)
+            .isPresent();
   }
 
   private Optional<NodePeriod> period(String node, long nanos) {

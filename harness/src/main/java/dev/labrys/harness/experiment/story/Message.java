@@ -22,11 +22,18 @@ final class Message {
   /// The request that this message responds to. This is inferred from kinds, terms and indexes.
   @Nullable Message request;
 
+  /// Whether this message can respond to no other than that request.
+  boolean isRequestCertain;
+
+  /// The earliest moment that can have produced this message, which may precede its sending.
+  Moment origin;
+
   @Nullable Message response;
   boolean isDropped;
 
   Message(Moment sender, long sentNanos, Output.Send send, String fields, String source) {
     this.sender = sender;
+    this.origin = sender;
     this.sentNanos = sentNanos;
     this.to = send.to();
     this.summary = send.summary();

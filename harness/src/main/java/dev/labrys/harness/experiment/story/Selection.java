@@ -148,6 +148,10 @@ final class Selection {
       }
       addOrigin(operations.getLast(), all.subList(0, all.size() - operations.size()));
       addFailedWrite(operations);
+      facts
+          .lostWrite()
+          .filter(write -> !operations.contains(write))
+          .ifPresent(write -> addOperation(write, Line.CAUSE));
     } else {
       addBreach();
     }

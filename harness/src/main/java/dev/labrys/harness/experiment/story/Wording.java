@@ -110,6 +110,24 @@ record Wording(int nodes, boolean knowsRoles) {
             stop.moment() == null ? " and restarts" : writes);
   }
 
+  /// Returns the label of an operation in a diagram, such as `read: 3`.
+  static String label(Fact.Call call) {
+    Operation operation = call.operation();
+    String outcome =
+        call.isPending()
+            ? "?"
+            : switch (operation.outcome()) {
+              case Outcome.Ok(Value output) ->
+                  output.isNil() && OperationEffects.isWrite(operation) ? "ok" : output.brief();
+              case Outcome.Failed _ -> "failed";
+              case Outcome.Unknown _ -> "?";
+            };
+    return operation.function()
+        + (operation.input().isNil() ? "" : " " + operation.input().brief())
+        + ": "
+        + outcome;
+  }
+
   private static String call(Fact.Call call) {
     Operation operation = call.operation();
     String outcome =

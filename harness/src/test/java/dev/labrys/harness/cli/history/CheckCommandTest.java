@@ -81,14 +81,16 @@ final class CheckCommandTest {
     assertThat(result.out().lines())
         .satisfiesExactly(
             line -> assertThat(line).startsWith("VALID         good.edn  2 operations"),
-            line -> assertThat(line).startsWith("VACUOUS       open.edn"),
+            line -> assertThat(line).startsWith("INCONCLUSIVE  open.edn"),
             line -> assertThat(line).startsWith("INVALID       bad.edn  2 operations"),
-            line -> assertThat(line).startsWith("3 histories: 1 valid, 1 invalid, 1 vacuous, in "));
+            line ->
+                assertThat(line)
+                    .startsWith("3 histories: 1 valid, 1 invalid, 1 inconclusive, in "));
   }
 
   @Test
   void explainsEveryHistoryOnRequest() {
-    CommandLineResult result = check("bad.edn", "good.edn", "-m", "register", "--explain");
+    CommandLineResult result = check("bad.edn", "good.edn", "-m", "register", "--verbose");
 
     assertThat(result.out()).contains("culprit", "2 histories: 1 valid, 1 invalid");
   }
@@ -152,7 +154,7 @@ final class CheckCommandTest {
     CommandLineResult result = check("nothing.edn", "-m", "register");
 
     assertThat(result.exitCode()).isEqualTo(3);
-    assertThat(result.out()).startsWith("VACUOUS").contains("nothing.edn");
+    assertThat(result.out()).startsWith("INCONCLUSIVE").contains("nothing.edn");
   }
 
   @Test
@@ -228,7 +230,7 @@ final class CheckCommandTest {
     CommandLineResult result = check("reused.edn", "-m", "register", "--algorithm", "specialized");
 
     assertThat(result.exitCode()).isEqualTo(2);
-    assertThat(result.out()).startsWith("UNKNOWN");
+    assertThat(result.out()).startsWith("INCONCLUSIVE");
   }
 
   @ParameterizedTest
@@ -300,7 +302,7 @@ final class CheckCommandTest {
         .startsWith("labrys: -: internal error: IllegalStateException: boom\n")
         .contains("LABRYS_DEBUG=1")
         .hasLineCount(2);
-    assertThat(traced.err()).contains("\tat dev.labrys.harness.cli");
+    assertThat(traced.err()).contains("    at dev.labrys.harness.cli");
   }
 
   @ParameterizedTest

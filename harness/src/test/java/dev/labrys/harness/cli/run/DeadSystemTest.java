@@ -43,7 +43,7 @@ final class DeadSystemTest {
     CommandLineResult result = suite("time: 5s\nfaults: [partition, kill]\nknown: [crash]\n");
 
     assertThat(result.exitCode()).as("%s", result).isEqualTo(4);
-    assertThat(result.out()).contains("0 of 4 combinations passed", "the expected stale-read");
+    assertThat(result.out()).contains("0 of 4 combinations valid", "the expected stale-read");
   }
 
   @Test
@@ -53,7 +53,7 @@ final class DeadSystemTest {
     CommandLineResult result = labrys("hunt py/py.yaml --seed 1 --runs 40 --ignore crash");
 
     assertThat(result.exitCode()).as("%s", result).isEqualTo(3);
-    assertThat(result.out()).contains("a run with a known finding is not valid");
+    assertThat(result.out()).contains("a run with a known finding is not valid", "placeholder");
   }
 
   /// Each run would take far longer than the timeout of this test.

@@ -28,7 +28,7 @@ final class HuntCommandTest {
   void namesTheScenarioOfAFindingAndItsFolder() {
     assertThat(
             hunt("--scenario failover --set mutant=commit-without-majority --nodes 3 --fail-fast"
-                    + " --no-shrink --seed 1 --for 10m")
+                    + " --no-shrink --seed 1 --time 10m")
                 .out())
         .containsPattern("1\\. .*, in run \\d+ \\(failover\\)")
         .containsPattern(": runs/\\w+-hunt-failover");
@@ -39,8 +39,8 @@ final class HuntCommandTest {
     String options = "--set mutant=log-not-persisted --nodes 3 --fail-fast --seed 1 --runs 40";
 
     assertThat(hunt(options).out())
-        .containsPattern("(?s)^1\\. [^\n]*: runs/.*FOUND.*replay \\S+-shrunk\n");
-    assertThat(hunt(options + " --no-shrink").out()).contains("FOUND").doesNotContain("shrunk");
+        .containsPattern("(?s)^1\\. [^\n]*: runs/.*INVALID.*replay \\S+-shrunk\n");
+    assertThat(hunt(options + " --no-shrink").out()).contains("INVALID").doesNotContain("shrunk");
   }
 
   @Test

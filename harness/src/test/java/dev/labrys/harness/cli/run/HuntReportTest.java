@@ -26,7 +26,7 @@ final class HuntReportTest {
     String html = Files.readString(page(hunt("--nodes 3 --runs 1")));
 
     assertThat(html)
-        .contains("<h1>nothing found</h1>", "Not applicable: it needs at least 5 nodes")
+        .contains("<h1>valid</h1>", "Not applicable: it needs at least 5 nodes")
         .containsPattern(">new-leader</th><td[^>]*>[1-9].*A leader is elected</td>")
         .containsPattern(">broken-connection</th><td[^>]*>0<.*an adapter that sends with")
         .doesNotContain("Library coverage");
@@ -49,7 +49,7 @@ final class HuntReportTest {
   void linksToTheReportOfAFinding() throws IOException {
     Path page = page(hunt("--set mutant=log-not-persisted --nodes 3 --fail-fast"));
 
-    assertThat(page).content().contains("<h1>found</h1>");
+    assertThat(page).content().contains("<h1>invalid</h1>");
     assertThat(links(page)).isNotEmpty().allMatch(Files::isRegularFile);
   }
 
@@ -71,20 +71,17 @@ final class HuntReportTest {
     assertThat(result.out())
         .as(result.err())
         .containsPattern("library coverage: [2-8]\\d\\.\\d% of");
-    assertThat(links(page(result)).getFirst())
-        .content()
-        .contains(included)
-        .doesNotContain(excluded);
+    assertThat(links(page(result)).get(1)).content().contains(included).doesNotContain(excluded);
   }
 
   private CommandLineResult hunt(String options) {
     return CommandLineResult.in(
-        folder, ("hunt --seed 1 --parallel 1 --for 4m --no-shrink " + options).split(" "));
+        folder, ("hunt --seed 1 --parallel 1 --time 4m --no-shrink " + options).split(" "));
   }
 
   private Path page(CommandLineResult result) {
-    assertThat(result.out()).as(result.err()).contains("summary  ");
-    return folder.resolve(matches("summary  (\\S+)", result.out()).getFirst());
+    assertThat(result.out()).as(result.err()).contains("report      ");
+    return folder.resolve(matches("report      (\\S+)", result.out()).getFirst());
   }
 
   private static List<Path> links(Path page) throws IOException {

@@ -35,7 +35,12 @@ final class KeepCommandTest {
   }
 
   private static String first(String directory) throws IOException {
-    return directory + "/" + FileTrees.names(folder.resolve(directory)).getFirst();
+    return directory
+        + "/"
+        + FileTrees.names(folder.resolve(directory)).stream()
+            .filter(name -> !name.endsWith("-summary"))
+            .findFirst()
+            .orElseThrow();
   }
 
   private static CommandLineResult replay(String options) throws IOException {
@@ -75,7 +80,7 @@ final class KeepCommandTest {
     assertThat(replayEdited("\"known\" : \\[", "$0\"apply-order\"").err())
         .contains("its own finding");
     assertThat(replayEdited("\"known\" : \\[", "$0\"{finding: apply-order, issue: x}\"").out())
-        .contains("NO VERDICT", "own finding occurred");
+        .contains("INCONCLUSIVE", "own finding occurred");
   }
 
   @Test
@@ -89,7 +94,7 @@ final class KeepCommandTest {
 
     CommandLineResult result = labrys("replay short.json --seeds 8 --set mutant=reads-via-log");
 
-    assertThat(result.out()).contains("14 vacuous", "NO VERDICT");
+    assertThat(result.out()).contains("14 inconclusive", "INCONCLUSIVE");
     assertThat(result.exitCode()).isEqualTo(3);
   }
 

@@ -40,7 +40,7 @@ final class KnownFindingsTest {
     Files.writeString(folder.resolve("known.yaml"), "known: [%s]".formatted(known));
     return CommandLineResult.in(
         folder,
-        "hunt --set mutant=%s --set pre-vote=true --runs %d --nodes 3 --seed 1 --for 10m --no-shrink --known known.yaml"
+        "hunt --set mutant=%s --set pre-vote=true --runs %d --nodes 3 --seed 1 --time 10m --no-shrink --ignore known.yaml"
             .formatted(mutant, runs)
             .split(" "));
   }
@@ -54,7 +54,7 @@ final class KnownFindingsTest {
     CommandLineResult other = hunt(TRUNCATED, 30, entry);
 
     assertThat(same.exitCode()).as("%s", same).isZero();
-    assertThat(same.out()).contains("NOTHING NEW", "known: crash (");
+    assertThat(same.out()).contains("VALID  no new findings", "known: crash (");
     assertThat(other.exitCode()).isEqualTo(1);
     assertThat(other.out()).contains(". crash (");
   }

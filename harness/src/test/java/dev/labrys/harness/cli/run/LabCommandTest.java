@@ -38,7 +38,7 @@ final class LabCommandTest {
     "3A, 1m, 0, VALID  2 of 2 runs passed",
     "TestDeadlock2C, 1m, 1, hangs: still running after 3m0s of virtual time",
     "Spin, 100ms, 4, reached the limit of 100ms of CPU time",
-    "TestSkipped, 1m, 3, VACUOUS  0 of 2 runs passed",
+    "TestSkipped, 1m, 3, INCONCLUSIVE  0 of 2 runs passed",
     "TestMissing, 1m, 64, no test matches 'TestMissing'"
   })
   void eachOutcomeHasItsExitCode(String tests, String cpuLimit, int exitCode, String text) {

@@ -51,7 +51,7 @@ final class ReplayCommandTest {
 
     CommandLineResult second = labrys("replay a/" + only("a").name() + " -o b");
 
-    assertThat(first.out()).contains("labrys replay " + only("a").path() + "\n");
+    assertThat(first.out()).contains("labrys replay a/" + only("a").name() + "\n");
     assertThat(second.exitCode()).as(second.err()).isEqualTo(first.exitCode()).isEqualTo(exitCode);
     assertThat(only("b").history()).hasSameBinaryContentAs(only("a").history());
   }
@@ -141,7 +141,7 @@ final class ReplayCommandTest {
     assertThat(unfixed.exitCode()).as("%s", unfixed).isEqualTo(1);
     assertThat(unfixed.out())
         .containsPattern("saved runs: ([2-4]) of \\1 fail")
-        .contains("FAILS", "Apply Order");
+        .contains("INVALID", "Apply Order");
     assertThat(fixed.exitCode()).as("%s", fixed).isZero();
     assertThat(fixed.out()).containsPattern("new seeds: 0 of 3 fail");
   }
@@ -217,9 +217,8 @@ final class ReplayCommandTest {
   }
 
   private RunFolder only(String parent) throws IOException {
-    try (Stream<Path> runs = Files.list(folder.resolve(parent))) {
-      return new RunFolder(
-          runs.filter(path -> !path.toString().endsWith("-summary")).findFirst().orElseThrow());
+    try (Stream<Path> runs = Files.list(folder.resolve(parent)).filter(RunFolder::isRunFolder)) {
+      return new RunFolder(runs.findFirst().orElseThrow());
     }
   }
 

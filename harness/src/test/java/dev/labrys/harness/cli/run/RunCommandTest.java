@@ -45,7 +45,7 @@ final class RunCommandTest {
   }
 
   private Path kept() throws IOException {
-    try (Stream<Path> runs = Files.list(folder.resolve("runs"))) {
+    try (Stream<Path> runs = Files.list(folder.resolve("runs")).filter(RunFolder::isRunFolder)) {
       return runs.findFirst().orElseThrow();
     }
   }
@@ -57,8 +57,7 @@ final class RunCommandTest {
     assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
     assertThat(result.out())
         .startsWith("VALID  register on 5 nodes of labrys-raft in simulation")
-        .contains(
-            "linearizable register", "liveness", "availability", "report.html", "labrys replay");
+        .contains("linearizable register", "liveness", "recovery", "report.html", "labrys replay");
     assertThat(result.err()).contains("seed 1");
     assertThat(kept())
         .isDirectoryContaining("glob:**/report.html")
@@ -71,7 +70,7 @@ final class RunCommandTest {
     CommandLineResult result = run("--set", "reads=local", "--fail-fast");
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
-    assertThat(result.out()).startsWith("INVALID").contains("linearizable register");
+    assertThat(result.out()).contains("\nINVALID  ").contains("linearizable register");
   }
 
   @Test
@@ -88,7 +87,7 @@ final class RunCommandTest {
 
     assertThat(again.exitCode()).as(again.out() + again.err()).isZero();
     Path other;
-    try (Stream<Path> runs = Files.list(folder.resolve("again"))) {
+    try (Stream<Path> runs = Files.list(folder.resolve("again")).filter(RunFolder::isRunFolder)) {
       other = runs.findFirst().orElseThrow();
     }
     assertThat(hits(other)).isEqualTo(hits(kept()));
@@ -139,7 +138,7 @@ final class RunCommandTest {
         CommandLineResult.in(folder, "check", "runs/" + kept().getFileName(), "--timeout", "1us");
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(2);
-    assertThat(result.out()).startsWith("UNKNOWN");
+    assertThat(result.out()).startsWith("INCONCLUSIVE");
   }
 
   @Test
@@ -169,7 +168,7 @@ final class RunCommandTest {
     CommandLineResult result = run("--nodes", "2", "--faults", "none");
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
-    assertThat(result.out()).contains("remark        two nodes have no minority");
+    assertThat(result.out()).contains("note        two nodes have no minority");
   }
 
   @ParameterizedTest
@@ -277,7 +276,7 @@ final class RunCommandTest {
         """);
 
     assertThat(run("--faults", "plan.yaml").out())
-        .containsPattern("1 skipped or unconfirmed\n +kill.*operations=100000 was not observed");
+        .containsPattern("skipped +kill.*operations=100000 was not observed");
   }
 
   @Test
@@ -352,7 +351,7 @@ final class RunCommandTest {
         "run --deploy simulation -n 1 -w register -f none -t 1s --recovery 1s"
             + " --set election-min=1000s --set election-max=2000s";
     CommandLineResult result = CommandLineResult.in(directory, command.split(" ", -1));
-    Path report = directory.resolve(result.out().replaceFirst("(?s).*  report  (\\S+).*", "$1"));
+    Path report = directory.resolve(result.out().replaceFirst("(?s).*  report +(\\S+).*", "$1"));
 
     assertThat(result.out()).contains("on 1 node of", " 0 ok").doesNotContain("latency");
     assertThat(Files.readString(report)).doesNotContain(">0 ns<");

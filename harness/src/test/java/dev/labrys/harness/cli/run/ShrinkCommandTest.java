@@ -30,7 +30,7 @@ final class ShrinkCommandTest {
   }
 
   private RunFolder onlyRunIn(String parent) throws IOException {
-    try (Stream<Path> runs = Files.list(folder.resolve(parent))) {
+    try (Stream<Path> runs = Files.list(folder.resolve(parent)).filter(RunFolder::isRunFolder)) {
       List<Path> all = runs.toList();
       assertThat(all).hasSize(1);
       return new RunFolder(all.getFirst());
@@ -70,10 +70,10 @@ final class ShrinkCommandTest {
   void limitThatAllowsNoRunIsInconclusive() throws IOException {
     RunFolder failed = fail("simulation", "30s..31s kill:target=leader\n");
 
-    CommandLineResult shrink = labrys("shrink " + failed.path() + " --for 1ms");
+    CommandLineResult shrink = labrys("shrink " + failed.path() + " --time 1ms");
 
     assertThat(shrink.exitCode()).as("%s", shrink).isEqualTo(4);
-    assertThat(shrink.err()).contains("increase --for");
+    assertThat(shrink.err()).contains("increase --time");
   }
 
   @Test
@@ -82,12 +82,12 @@ final class ShrinkCommandTest {
     long start = System.nanoTime();
 
     CommandLineResult hunt =
-        labrys("hunt --deploy processes --nodes 1 --parallel 1 --seed 1 --for 2s");
+        labrys("hunt --deploy processes --nodes 1 --parallel 1 --seed 1 --time 2s");
 
     // Such a run is planned for more than half a minute.
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(20));
     assertThat(hunt.exitCode()).as("%s", hunt).isEqualTo(3);
     assertThat(hunt.out()).contains("in 0 runs");
-    assertThat(hunt.err()).contains("increase --for");
+    assertThat(hunt.err()).contains("increase --time");
   }
 }

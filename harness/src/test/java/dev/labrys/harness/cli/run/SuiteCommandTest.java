@@ -2,14 +2,21 @@ package dev.labrys.harness.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
+import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.experiment.store.RunStore;
 import dev.labrys.harness.results.Results;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +50,7 @@ final class SuiteCommandTest {
   }
 
   private Path lastNight() throws IOException {
-    Path nights = folder.resolve("suite-runs/nightly");
+    Path nights = folder.resolve("runs/nightly");
     return nights.resolve(FileTrees.names(nights).getLast());
   }
 
@@ -59,21 +66,22 @@ final class SuiteCommandTest {
         .contains("Rule:", "labrys replay ");
     assertThat(
             labrys("suite accept %s nightly.yaml --issue #1 --until 2999-01-01".formatted(id))
-                .exitCode())
-        .isZero();
+                .out())
+        .contains("will stay red", "would be inconclusive");
 
     String accepting = Files.readString(folder.resolve("nightly.yaml"));
     CommandLineResult second = run(accepting, " --parallel 2");
 
     assertThat(second.exitCode()).as("%s", second).isEqualTo(3);
-    assertThat(second.out()).contains("1 of 2 combinations passed", "known: labrys-raft");
-    assertThat(lastNight().resolve("junit.xml")).content().contains("failures=\"0\" errors=\"2\"");
+    assertThat(second.out()).contains("2 of 4 combinations valid", "known: labrys-raft");
+    assertThat(lastNight().resolve("junit.xml")).content().contains("failures=\"0\" errors=\"3\"");
 
     CommandLineResult expired = run(accepting.replace("2999", "2020"), "");
 
     assertThat(expired.exitCode()).as("%s", expired).isEqualTo(1);
     assertThat(expired.err()).contains("expired: ", "rerun of %s: still there".formatted(id));
-    assertThat(RunStore.list(lastNight().resolve("runs")).getFirst().readOthers())
+    assertThat(RunStore.list(lastNight().resolve("runs")))
+        .flatExtracting(RunFolder::readOthers)
         .anyMatch(other -> !other.isShrunk());
   }
 
@@ -82,7 +90,8 @@ final class SuiteCommandTest {
     CommandLineResult result = run(SUITE.replaceAll(".*(canaries|mutant).*\n", ""), "");
 
     assertThat(result.exitCode()).as("%s", result).isZero();
-    assertThat(result.out()).contains("PASSES", "1 of 1 canaries were found");
+    assertThat(result.out()).contains("VALID  no findings", "1 of 1 canaries were found");
+    assertEveryCellLinksToARun(3);
   }
 
   @Test
@@ -99,11 +108,63 @@ final class SuiteCommandTest {
     assertThat(half.exitCode()).as("%s", half).isEqualTo(4);
     assertThat(half.out()).contains("shard 2/2 is missing");
     assertThat(labrys("merge shorter two").err()).contains("not shards of the same suite");
-    Matcher report =
-        Pattern.compile("<a href=\"([^\"]+)\">")
-            .matcher(Files.readString(lastNight().resolve("index.html")));
-    assertThat(report.find()).isTrue();
-    assertThat(lastNight().resolve(report.group(1))).isNotEmptyFile();
+    assertEveryCellLinksToARun(4);
+  }
+
+  private void assertEveryCellLinksToARun(int cells) throws IOException {
+    Path night = lastNight();
+    assertThat(
+            Pattern.compile("class=\"pill \\w+\" href=\"(runs/[^\"]+)")
+                .matcher(Files.readString(night.resolve("index.html")))
+                .results())
+        .map(link -> night.resolve(link.group(1)))
+        .hasSize(cells)
+        .allMatch(Files::exists);
+  }
+
+  @Test
+  @Tag("gate")
+  void notifiesOnlyAfterAChangeOrAFailedNotification() throws IOException {
+    List<String> posts = new CopyOnWriteArrayList<>();
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            posts.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            exchange.sendResponseHeaders(posts.size() == 1 ? 503 : 200, -1);
+          }
+        });
+    server.start();
+    String correct = SUITE.replaceAll(".*mutant.*\n", "") + "availability: no\n";
+    try {
+      for (String suite : List.of(correct, correct, correct, SUITE + "availability: no\n")) {
+        Files.writeString(folder.resolve("nightly.yaml"), suite);
+        CommandLineResult result =
+            CommandLineResult.withEnvironment(
+                folder,
+                Map.of(
+                    "LABRYS_WEBHOOK",
+                    "http://127.0.0.1:%d/secret".formatted(server.getAddress().getPort())),
+                "suite",
+                "run",
+                "nightly.yaml",
+                "--seed=1",
+                "--notify=echo $LABRYS_VERDICT >>sent");
+        assertThat(result.toString()).doesNotContain("secret");
+      }
+    } finally {
+      server.stop(0);
+    }
+
+    assertThat(folder.resolve("sent")).hasContent("valid\nvalid\ninvalid");
+    assertThat(posts)
+        .hasSize(3)
+        .last()
+        .asString()
+        .startsWith("{\"text\":")
+        .contains("new: labrys-raft mutant=applies-twice");
   }
 
   @Test

@@ -2,10 +2,10 @@ package dev.labrys.harness.cli.scaffold;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.harness.cli.Labrys;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.experiment.store.RunStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -163,7 +163,7 @@ final class DebuggingTest {
     assertThat(crash.out()).contains("about to fail");
     assertThat(
             debug(
-                "crash/" + FileTrees.names(project.root().resolve("crash")).getFirst(),
+                "crash/" + RunStore.list(project.root().resolve("crash")).getFirst().name(),
                 dialog(driver)))
         .contains("stopped before a step of n1", "the same events as the saved run");
   }

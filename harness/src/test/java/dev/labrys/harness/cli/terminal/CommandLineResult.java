@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
@@ -22,7 +23,10 @@ public record CommandLineResult(int exitCode, String out, String err) {
 
   /// Runs `labrys arguments...` in `directory`, with `input` as its standard input.
   public static CommandLineResult withInput(Path directory, String input, String... arguments) {
-    return run(directory, input, System.getenv(), arguments);
+    // Most tests look for the result of one check, or for a sentence, which must not be wrapped.
+    Map<String, String> environment = new HashMap<>(System.getenv());
+    environment.putAll(Map.of("LABRYS_VERBOSE", "1", "COLUMNS", "", "LABRYS_WEBHOOK", ""));
+    return run(directory, input, environment, arguments);
   }
 
   /// Runs `labrys arguments...` in `directory`, with only these environment variables.

@@ -18,7 +18,7 @@ final class ProgressLineTest {
 
     progress.show(1, "run.jsonl");
 
-    assertThat(drawn()).isEqualTo("\r\u001b[K[######------------------] 1/4 run.jsonl");
+    assertThat(drawn()).isEqualTo("\r\u001b[J[######------------------] 1/4 run.jsonl\n");
     assertThat(out.size()).isZero();
   }
 
@@ -30,7 +30,9 @@ final class ProgressLineTest {
     progress.clear();
     progress.clear();
 
-    assertThat(drawn()).endsWith("run.jsonl\r\u001b[K").doesNotEndWith("\r\u001b[K\r\u001b[K");
+    assertThat(drawn())
+        .endsWith("run.jsonl\n\u001b[A\r\u001b[J")
+        .doesNotEndWith("\r\u001b[K\r\u001b[K");
   }
 
   @Test
@@ -39,7 +41,7 @@ final class ProgressLineTest {
 
     progress.show(0, "\u001b[2J" + "long/".repeat(20) + "name.edn");
 
-    assertThat(drawn()).doesNotContain("[2J").endsWith("long/long/name.edn").contains(" …");
+    assertThat(drawn()).doesNotContain("[2J").endsWith("long/long/name.edn\n").contains(" …");
   }
 
   @Test

@@ -191,4 +191,27 @@ final class ExecutionStoryTest {
   private String sentence(Moment moment) {
     return new Wording(2, true).of(new Fact.Step(moment, Actions.of(execution, moment), List.of()));
   }
+
+  @Test
+  void queuedReplyIsAttributedToItsOnlyPossibleRequest() {
+    Moment request = deliver(Summary.Kind.APPEND_REQUEST, 2);
+    step(2, new Input.Timer(0), acknowledgment(3));
+
+    assertThat(sentence(request)).endsWith("later acknowledges entry 3.");
+  }
+
+  @Test
+  void queuedRepliesToSeveralRequestsAreAttributedToNone() {
+    Moment snapshot = deliver(Summary.Kind.SNAPSHOT_REQUEST, 3);
+    Moment append = deliver(Summary.Kind.APPEND_REQUEST, 2);
+    Moment flush = step(2, new Input.Timer(0), acknowledgment(3), acknowledgment(4));
+
+    assertThat(sentence(snapshot) + sentence(append)).doesNotContain("acknowledges");
+    assertThat(flush.sent).map(message -> message.origin).containsOnly(snapshot);
+  }
+
+  private static Output.Send acknowledgment(long index) {
+    return new Output.Send(
+        1, new byte[0], new Summary(Summary.Kind.APPEND_RESPONSE, 1, index, 0, true));
+  }
 }

@@ -6,9 +6,11 @@ import dev.labrys.harness.experiment.Run;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.spec.RegressionTest;
 import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.report.DiagramInspector;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.StoryText;
 import dev.labrys.harness.systemfile.Systems;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,12 +49,20 @@ final class KeptStoriesTest {
       })
   @Tag("gate")
   void eachDriverReplaysARealBug(String bug, @TempDir Path folder) throws Exception {
-    storyIsTheRecordedOne(bug, folder);
+    replay(bug, folder);
   }
 
   @ParameterizedTest
   @MethodSource("bugs")
-  void storyIsTheRecordedOne(String bug, @TempDir Path folder) throws Exception {
+  void storyIsTheRecordedOneAndIsDrawnLegibly(String bug, @TempDir Path folder) throws Exception {
+    if (!replay(bug, folder).getFirst().steps().isEmpty()) {
+      try (DiagramInspector inspector = new DiagramInspector(folder)) {
+        assertThat(inspector.defects(new RunFolder(folder).report())).isEmpty();
+      }
+    }
+  }
+
+  private static List<Story> replay(String bug, Path folder) throws IOException {
     Path file = regressionTest(bug);
     RegressionTest test = RegressionTest.read(file);
     Path golden = file.resolveSibling("story.txt");
@@ -76,6 +86,7 @@ final class KeptStoriesTest {
       Files.writeString(golden, text);
     }
     assertThat(golden).as("review the change, then run `make stories`").hasContent(text);
+    return stories;
   }
 
   private static Path regressionTest(String bug) {

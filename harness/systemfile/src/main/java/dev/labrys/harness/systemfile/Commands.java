@@ -57,7 +57,8 @@ final class Commands {
   }
 
   private static void printProgress(String purpose, Duration elapsed, String lastLine) {
-    String line = LogTail.truncateLine(lastLine.replaceAll("\\p{Cntrl}", "").strip());
+    String line =
+        LogTail.truncateLine(lastLine.replaceAll("\\e\\[[\\d;]*m|\\p{Cntrl}", "").strip());
     System.err.printf(
         "labrys: %s has run for %d s%s%n",
         purpose, elapsed.toSeconds(), line.isEmpty() ? "" : ": " + line);

@@ -432,7 +432,7 @@ public enum Field {
       ENTRIES,
       Scope.HUNTS,
       "Findings that have a bug report. A hunt labels those that match all fields of an"
-          + " entry, but still fails. In a suite file or the file of `--known`, the same entries"
+          + " entry, but still fails. In a suite file or the file of `--ignore`, the same entries"
           + " accept them."),
   KNOWN_FINDING(
       "known.finding",

@@ -24,9 +24,10 @@ public final class Systems {
   /// Resolves `name` against `directory` if it is the path of a system file or a directory.
   public static String resolve(String name, Path directory) {
     Path path = directory.resolve(name);
-    return isFile(name) || (Files.isDirectory(path) && builtIn(name).isEmpty())
-        ? path.toString()
-        : name;
+    if (Files.isDirectory(path) && builtIn(name).isEmpty()) {
+      return path.toAbsolutePath().toString();
+    }
+    return isFile(name) ? path.toString() : name;
   }
 
   /// Returns a bundled system, the system that a file describes, or the lab in a directory.

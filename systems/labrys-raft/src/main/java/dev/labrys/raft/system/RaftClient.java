@@ -10,6 +10,7 @@ import dev.labrys.cluster.keyvalue.KeyValueClient;
 import dev.labrys.cluster.keyvalue.NotDoneException;
 import dev.labrys.cluster.keyvalue.line.LineConnection;
 import dev.labrys.cluster.keyvalue.line.LineStore;
+import dev.labrys.history.Outcome;
 import dev.labrys.history.record.FailureReason;
 import dev.labrys.raft.sim.SessionClient;
 import dev.labrys.sdk.node.Output;
@@ -39,6 +40,7 @@ final class RaftClient implements Client {
   private final SessionClient session =
       new SessionClient((kind, request, done) -> done.accept(send(kind, request)));
   private long deadline;
+  private String answeringNode = "";
   private FailureReason failure = FailureReason.UNSPECIFIED;
 
   /// @param nodes the names and addresses of the nodes, starting with the client's own
@@ -58,9 +60,13 @@ final class RaftClient implements Client {
   public Reply invoke(Action action, Duration timeout) {
     deadline = System.nanoTime() + timeout.toNanos();
     failure = FailureReason.UNSPECIFIED;
+    answeringNode = "";
     List<Reply> replies = new ArrayList<>();
     session.invoke(action, replies::add);
-    return replies.getFirst().because(failure);
+    Reply reply = replies.getFirst();
+    return reply.outcome() instanceof Outcome.Ok
+        ? reply.from(answeringNode)
+        : reply.because(failure);
   }
 
   private Response send(RequestKind kind, byte[] request) {
@@ -72,8 +78,9 @@ final class RaftClient implements Client {
         Duration timeout =
             Collections.min(
                 List.of(ATTEMPT_TIMEOUT, KeyValueClient.remaining(Ticker.REAL, deadline)));
-        byte[] answer =
-            Base64.getDecoder().decode((isRead ? queries : commands).send(line, timeout));
+        LineStore store = isRead ? queries : commands;
+        byte[] answer = Base64.getDecoder().decode(store.send(line, timeout));
+        answeringNode = store.currentNode();
         return new Response(new Output.Reply(0, Output.Result.OK, 0, answer), mayHaveTakenEffect);
       } catch (IOException e) {
         mayHaveTakenEffect |= !isRead && !(e instanceof NotDoneException);

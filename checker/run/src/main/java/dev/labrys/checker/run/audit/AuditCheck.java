@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /// returned are checked with the rest of the history.
 public final class AuditCheck {
 
-  static final String CHECKER = "audit";
+  public static final String CHECKER = "audit";
 
   private final RunRecord record;
   private final RunEvents events;

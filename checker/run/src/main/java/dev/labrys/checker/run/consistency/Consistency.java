@@ -65,10 +65,10 @@ public final class Consistency {
       CheckedHistory checked, Verdict.Invalid invalid, List<LostWrite> lost) {
     String property = checked.checker();
     Verdict.Counterexample counterexample = invalid.counterexample();
+    Optional<LostWrite> cause =
+        lost.stream().filter(write -> write.explains(counterexample.culprit())).findFirst();
     Violation violation =
-        lost.stream()
-            .filter(write -> write.explains(counterexample.culprit()))
-            .findFirst()
+        cause
             .map(write -> violation(property, write, counterexample.culprit().returnTime()))
             .or(() ->
                 StaleRead.find(counterexample)
@@ -86,7 +86,8 @@ public final class Consistency {
                     counterexample.culprit(),
                     counterexample.culprit().returnTime(),
                     counterexample.reason()));
-    CheckResult judged = new CheckResult.Checked(checked, Optional.of(violation));
+    CheckResult judged =
+        new CheckResult.Checked(checked, Optional.of(violation), cause.map(LostWrite::write));
     if (lost.isEmpty() || violation.kind() == Violation.Kind.LOST_WRITE) {
       return List.of(judged);
     }
@@ -117,6 +118,9 @@ public final class Consistency {
         kind,
         node.isEmpty() ? List.of() : List.of(node),
         nanos == Operation.NEVER_TIME ? culprit.callTime() : nanos,
-        culprit.key().isNil() ? evidence : "key %s: %s".formatted(culprit.key(), evidence));
+        // A transaction names its own keys; its field only tells groups of them apart.
+        culprit.key().isNil() || culprit.function().equals("txn")
+            ? evidence
+            : "key %s: %s".formatted(culprit.key(), evidence));
   }
 }

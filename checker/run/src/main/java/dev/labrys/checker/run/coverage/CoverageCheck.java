@@ -71,8 +71,8 @@ public final class CoverageCheck {
       return Optional.of(
           vacuous(
               "too few operations succeeded",
-              "%sonly %d of %d operations succeeded, too few for a verdict"
-                  .formatted(prefix, successes, counted.size())));
+              "%sonly %d of %d operations succeeded, counting the final reads; a valid run needs %d"
+                  .formatted(prefix, successes, counted.size(), MIN_SUCCESSES)));
     }
     if (history.operations().stream().noneMatch(OperationEffects::changedState)) {
       Map<Integer, String> errors = record.history().errors();
@@ -178,8 +178,11 @@ public final class CoverageCheck {
   }
 
   private CheckResult valid(String faults) {
+    long endNanos = events.start(Entry.Phase.FINAL_READS).orElse(Long.MAX_VALUE);
     long successes =
-        beforeReplicaAudit(record.operations()).stream().filter(Operation::isOk).count();
+        record.operations().stream()
+            .filter(each -> each.isOk() && each.callTime() < endNanos)
+            .count();
     String gaps =
         Evidence.of(record, List.of(), Set.of()).missing().stream()
             .map(subject -> "; " + subject)

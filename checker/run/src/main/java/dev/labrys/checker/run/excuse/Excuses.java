@@ -44,6 +44,9 @@ import java.util.stream.Stream;
 ///
 /// Each query returns the responsible fault, so that [#result] can name it in the report.
 public record Excuses(RunEvents events) {
+  /// The name under which an excused violation is reported.
+  public static final String CHECKER = "excused";
+
   /// The time after healing during which a fault can still cause an exit.
   private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -149,7 +152,7 @@ public record Excuses(RunEvents events) {
   /// Returns the check result that tells readers what a fault has excused.
   public static CheckResult result(RecordedFault fault, String failure) {
     return new CheckResult.StatusOnly(
-        "excused",
+        CHECKER,
         Status.VALID,
         "%s at %s can cause this in a correct system: %s"
             .formatted(fault.fault(), Timed.seconds(fault.startNanos()), failure));

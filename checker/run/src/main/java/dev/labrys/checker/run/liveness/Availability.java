@@ -7,9 +7,11 @@ import dev.labrys.history.Outcome;
 import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.RecordedFault;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /// The availability of a system: its outages, and its recovery after each fault. It is reported,
@@ -18,6 +20,9 @@ public final class Availability {
   private static final long OUTAGE_NANOS = 500_000_000L;
 
   private final long[] successes;
+
+  /// For the start time of each successful request, the first success of any that began no earlier.
+  private final NavigableMap<Long, Long> nextSuccess = new TreeMap<>();
 
   /// The start times of the requests that the system could have served.
   private final long[] calls;
@@ -29,6 +34,11 @@ public final class Availability {
 
   private Availability(List<Operation> all, List<Operation> served, List<Operation> requests) {
     this.successes = served.stream().mapToLong(Operation::returnTime).sorted().toArray();
+    long first = RecordedFault.NEVER;
+    for (Operation success : served.reversed()) {
+      first = Math.min(first, success.returnTime());
+      nextSuccess.put(success.callTime(), first);
+    }
     this.calls = requests.stream().mapToLong(Operation::callTime).sorted().toArray();
     this.returns = requests.stream().mapToLong(Operation::returnTime).sorted().toArray();
     List<Interval> busy =
@@ -143,13 +153,11 @@ public final class Availability {
     }
   }
 
-  /// Returns the time from the first request after `time` to the first success, or
-  /// [RecordedFault#NEVER] if none succeeded.
+  /// Returns the time from `time` to the next success, or [RecordedFault#NEVER] if none succeeded.
+  /// The success of a request that began before `time` does not count, because its reply may
+  /// already have been on its way.
   public long recovery(long time) {
-    int next = Arrays.binarySearch(successes, time);
-    int at = next >= 0 ? next : -next - 1;
-    return at == successes.length
-        ? RecordedFault.NEVER
-        : Math.max(0, successes[at] - nextRequestTime(time));
+    Map.Entry<Long, Long> next = nextSuccess.ceilingEntry(time);
+    return next == null ? RecordedFault.NEVER : next.getValue() - time;
   }
 }

@@ -49,7 +49,7 @@ import java.util.Set;
 /// keeps open until it is decided. This class also checks that restarted nodes become ready in
 /// time, and that nodes answer every request if they promise to. See `docs/reference/liveness.md`.
 public final class Liveness {
-  private static final String CHECKER = "liveness";
+  public static final String CHECKER = "liveness";
 
   private final RunRecord record;
   private final RunEvents events;

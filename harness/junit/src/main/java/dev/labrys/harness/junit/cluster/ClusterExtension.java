@@ -131,7 +131,7 @@ final class ClusterExtension implements BeforeEachCallback, AfterEachCallback, P
             .formatted(
                 status == Status.INVALID
                     ? report.run().system() + " violated a guarantee"
-                    : "No verdict",
+                    : "Inconclusive",
                 reason,
                 timeline,
                 folder.report().toUri(),

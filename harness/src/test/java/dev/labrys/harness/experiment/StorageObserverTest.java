@@ -9,9 +9,10 @@ import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Output;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-final class SnapshotObserverTest {
+final class StorageObserverTest {
   @Test
   void countsSnapshotsOfNodesThatReportNoLog() {
     Experiment experiment =
@@ -19,7 +20,7 @@ final class SnapshotObserverTest {
                 new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.NONE))
             .build();
     RunRecorder recorder = RunRecorder.inMemory(new RunContext(experiment).setup(), () -> 0);
-    SnapshotObserver observer = new SnapshotObserver(recorder);
+    StorageObserver observer = new StorageObserver(recorder, Set.of());
 
     observer.output(0, 1, new Output.Estimate(new Event.Snapshot(10, 1)));
     observer.output(0, 1, new Event.Restore(10));
