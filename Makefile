@@ -39,8 +39,9 @@ lint-scripts: ## Check the scripts, the workflows, and the formatting of Go and 
 	for crate in sdk/rust systems/{raft-rs,openraft}; do (cd $$crate && cargo fmt --check) || failed=1; done; \
 	exit $$failed
 
-docs: ## Serve the documentation
-	mdbook serve docs
+docs: ## Build the documentation; open target/site/index.html
+	mdbook build docs
+	mdbook build docs/findings
 
 ##@ The other tiers, as root
 
@@ -76,7 +77,7 @@ stress: ## Run the longest randomized tests, and each fault ten times in contain
 	$(MVN) test '-Dtags=none() | night-random | night-clusters' -Dtest.full -Dstress
 
 false-alarms: ## Hunt for an hour in labrys-raft, where nothing must be found
-	./labrys hunt --runs 100000 --for 1h
+	./labrys hunt --runs 100000 --time 1h
 
 starved: ## Check in 200 runs that an overloaded machine is not reported as a bug
 	$(NAMED)=StarvedRunTest -Dstarved=200

@@ -89,6 +89,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>site-findings</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>mdbook</executable>
+              <commandlineArgs>build "${release.root}/docs/findings" --dest-dir "${project.build.directory}/site/findings"</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
             <id>javadoc</id>
             <phase>prepare-package</phase>
             <goals>

@@ -47,6 +47,7 @@ final class YamlExamplesTest {
     List<String> clusters = examples(ROOT.resolve("docs/how-to/existing-cluster.md"));
     Files.writeString(folder.resolve("staging.yaml"), clusters.getFirst());
     Files.writeString(folder.resolve("mystore.yaml"), complete("", Map.of(), SYSTEM));
+    Files.copy(ROOT.resolve("examples/server/kv.yaml"), folder.resolve("kv.yaml"));
     List<DynamicTest> tests = new ArrayList<>();
     for (Path document : Documents.all()) {
       int number = 0;

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Checks that the documentation stays short, and that its site has every page.
+/// Checks that the README stays short, and that the two books of the site have every page.
 final class BookTest {
   private static final Path README = Checkout.ROOT.resolve("README.md");
   private static final Path DOCS = Checkout.ROOT.resolve("docs");
-  private static final Path SUMMARY = DOCS.resolve("SUMMARY.md");
+  private static final Path FINDINGS = DOCS.resolve("findings");
   private static final Pattern WORD = Pattern.compile("\\S+");
 
   @Test
@@ -20,13 +20,22 @@ final class BookTest {
   }
 
   @Test
-  void summaryListsEveryPage() {
-    String summary = text(SUMMARY);
-
+  void summariesListEveryPage() {
     assertThat(pages())
-        .filteredOn(page -> !summary.contains("](%s)".formatted(DOCS.relativize(page))))
-        .as("pages that docs/SUMMARY.md does not list")
-        .containsExactly(SUMMARY);
+        .filteredOn(page -> !isListed(page.startsWith(FINDINGS) ? FINDINGS : DOCS, page))
+        .as("pages that the SUMMARY.md of their book does not list")
+        .containsExactlyInAnyOrder(DOCS.resolve("SUMMARY.md"), FINDINGS.resolve("SUMMARY.md"));
+  }
+
+  @Test
+  void mainBookListsNoBugReport() {
+    assertThat(pages())
+        .filteredOn(page -> page.startsWith(FINDINGS) && isListed(DOCS, page))
+        .containsExactly(FINDINGS.resolve("README.md"));
+  }
+
+  private static boolean isListed(Path book, Path page) {
+    return text(book.resolve("SUMMARY.md")).contains("](%s)".formatted(book.relativize(page)));
   }
 
   private static List<Path> pages() {

@@ -1,0 +1,3 @@
+FROM scratch
+COPY kv /kv
+ENTRYPOINT ["/kv"]

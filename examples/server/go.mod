@@ -1,0 +1,7 @@
+module example.com/kv
+
+go 1.22
+
+require example.com/raft v0.0.0
+
+replace example.com/raft => ../go

@@ -1,0 +1,6 @@
+suite: kv
+systems: [kv.yaml]
+nodes: [3]
+workloads: [register]
+faults: ["partition:target=leader", "kill:target=all"]
+time: 15s
