@@ -32,22 +32,27 @@ public record AvailabilityPlan(
     return recovery.toNanos() / 5 * 6;
   }
 
-  /// Returns the step that takes a minority with the leader away for a window, if one is allowed.
+  /// Returns a step that takes a minority with the leader away for a window, if one is allowed. It
+  /// prefers a pause, because nodes that fall silent are harder to notice than closed connections.
   public Optional<Step> minorityLoss() {
-    return LOSSES.stream()
-        .filter(isAllowed)
-        .findFirst()
-        .map(fault -> inject(fault, windowNanos()).at(startNanos));
+    return firstAllowed(
+            Stream.concat(Stream.of(FaultKind.PAUSE.on(MINORITY_WITH_LEADER)), LOSSES.stream()))
+        .map(step -> step.at(startNanos));
   }
 
-  /// Returns a plan with three windows: during the [#minorityLoss], after it, and after a graceful
-  /// restart of followers and a pause of the leader.
+  private Optional<Step> firstAllowed(Stream<Fault> faults) {
+    return faults.filter(isAllowed).findFirst().map(fault -> inject(fault, windowNanos()));
+  }
+
+  /// Returns a plan with four windows: while a minority with the leader is down, after its restart,
+  /// while the leader is silent, and after that. Followers also restart gracefully in between.
   ///
   /// @throws UnsupportedOperationException if no minority can be taken away
   public Plan plan() {
     List<Step> steps = new ArrayList<>();
     steps.add(
-        minorityLoss()
+        firstAllowed(LOSSES.stream())
+            .map(step -> step.at(startNanos))
             .orElseThrow(() ->
                 new UnsupportedOperationException(
                     "availability can't be tested, because no node can be killed, isolated or"
@@ -61,9 +66,8 @@ public record AvailabilityPlan(
         .ifPresent(stop -> steps.add(inject(stop, electionTimeout.toNanos() / 10)));
     // A node that returns may depose the leader.
     steps.add(Step.of(new Plan.Task.Wait(new TimeRange(lengthNanos, lengthNanos))).when(HEALED));
-    Optional.of(FaultKind.PAUSE.on(LEADER))
-        .filter(isAllowed)
-        .ifPresent(pause -> steps.add(inject(pause, lengthNanos)));
+    firstAllowed(Stream.of(FaultKind.PAUSE.on(LEADER), FaultKind.ISOLATE.on(LEADER)))
+        .ifPresent(steps::add);
     return new Plan(steps, Plan.Ending.DEFAULT);
   }
 

@@ -189,7 +189,12 @@ public record Suite(
       }
       Set<FaultKind> allowed = allowedFaults(cell.cluster(), cells);
       if (AvailabilityPlan.LOSSES.stream().map(Fault::kind).anyMatch(allowed::contains)) {
-        Cell.Mix mix = new Cell.Mix(cell.mixes().getFirst().workload(), Cell.Mix.AVAILABILITY);
+        Cell.Mix mix =
+            new Cell.Mix(
+                cell.mixes().contains(Cell.Mix.HUNT)
+                    ? cell.cluster().tested().defaultWorkload()
+                    : cell.mixes().getFirst().workload(),
+                Cell.Mix.AVAILABILITY);
         added.add(
             new Cell(
                 new Part.Label(

@@ -234,6 +234,8 @@ final class SuiteTest {
     assertThat(suite(text.replace("kill,", "hunt,").replace("simulation", "processes")).cells())
         .extracting(cell -> cell.label().faults())
         .doesNotContain("availability");
+    assertThat(suite(text.replace("kill,", "hunt,")).cells().getLast().mixes())
+        .containsExactly(new Cell.Mix("mixed", "availability"));
   }
 
   @Test

@@ -3,9 +3,16 @@ package dev.labrys.harness.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.harness.cli.terminal.CommandLineResult;
+import dev.labrys.nemesis.AvailabilityPlan;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.TimeRange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -85,5 +92,19 @@ final class AvailabilityTest {
 
   private CommandLineResult labrys(String line) {
     return CommandLineResult.in(folder, line.split(" ", -1));
+  }
+
+  /// Some servers notice a dead leader only by its closed connections, so a kill is not enough.
+  @Test
+  void theLeaderIsAlsoSilentForLongerThanTheBound() {
+    Duration bound = Duration.ofSeconds(5);
+    AvailabilityPlan plan = new AvailabilityPlan(0, Duration.ofMillis(500), bound, _ -> true);
+
+    assertThat(List.of(plan.minorityLoss().orElseThrow(), plan.plan().steps().getLast()))
+        .allMatch(step ->
+            step.task()
+                    instanceof Plan.Task.Inject(Fault fault, Plan.Length.Drawn(TimeRange length), _)
+                && fault.kind() == FaultKind.PAUSE
+                && length.minNanos() > bound.toNanos());
   }
 }
