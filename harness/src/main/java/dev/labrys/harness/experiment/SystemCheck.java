@@ -409,7 +409,7 @@ public final class SystemCheck {
       String failMessage) {
     List<Request> applicable = requests.stream().filter(applies).toList();
     if (applicable.isEmpty()) {
-      warn("no reply was of the kind that could show that " + passMessage);
+      warn("no reply of this kind occurred, so this is untested: " + passMessage);
       return;
     }
     List<Request> failing = applicable.stream().filter(fails).toList();

@@ -1,5 +1,6 @@
 package dev.labrys.harness.repro;
 
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Client;
 import dev.labrys.harness.experiment.Run;
@@ -56,7 +57,16 @@ public record StallRun(
   }
 
   public StallOutcome outcome() {
-    return StallOutcome.of(timeline);
+    StallOutcome outcome = StallOutcome.of(timeline);
+    // A leader that had no processor time has not shown that it would not commit.
+    return report.checkResults().stream()
+        .filter(result ->
+            outcome instanceof StallOutcome.Stalled
+                && report.violations().isEmpty()
+                && result.qualifier() == CheckResult.Qualifier.HOST)
+        .<StallOutcome>map(result -> new StallOutcome.Untested(result.reason()))
+        .findFirst()
+        .orElse(outcome);
   }
 
   /// Returns this run as a part of a page in a sibling of its folder.
@@ -64,7 +74,12 @@ public record StallRun(
     String outcome = StallText.describe(outcome());
     return new StallPage.Case(
         title,
-        Character.toUpperCase(outcome.charAt(0)) + outcome.substring(1) + "." + remark,
+        Character.toUpperCase(outcome.charAt(0))
+            + outcome.substring(1)
+            + "."
+            + remark
+            + " This ran on %s (%s)."
+                .formatted(cluster.label(cluster.settings()), cluster.deploymentText()),
         outcome() instanceof StallOutcome.Stalled,
         "../" + folder.name() + "/" + folder.report().getFileName(),
         timeline.chart());

@@ -11,26 +11,26 @@ public final class StallText {
       """
       The sleep stall
 
-      A student's Raft passes thousands of test runs, then fails one, although the code is
+      A student's Raft passes thousands of test runs, then fails one, although the code is \
       correct. This is what happened:
 
-      1. The leader sleeps for 100 ms between heartbeats. On a busy or virtual machine, such a
-         sleep occasionally takes 1.4 s.
-      2. During that sleep, the leader receives a command and replicates it to every node. The
-         next heartbeat would tell the followers that it is committed, but that heartbeat is late.
-      3. The followers time out, and one of them is elected leader for the next term.
-      4. The entry is in every log, but a leader may commit only entries from its own term by
-         counting replicas (Raft §5.4.2, Figure 8). Appending a no-op entry would solve this, but
-         the tests forbid it because they expect each command at an exact index.
-      5. The test waits for this command and sends no other, so nothing is ever committed again.
+      1.  The leader sleeps for 100 ms between heartbeats. On a busy or virtual machine, such a \
+      sleep occasionally takes 1.4 s.
+      2.  During that sleep, the leader receives a command and replicates it to every node. The \
+      next heartbeat would tell the followers that it is committed, but it is late.
+      3.  The followers time out, and one of them is elected leader for the next term.
+      4.  The entry is in every log, but a leader may commit only entries from its own term by \
+      counting replicas (Raft §5.4.2, Figure 8). Appending a no-op entry would solve this, but \
+      the tests forbid it because they expect each command at an exact index.
+      5.  The test waits for this command and sends no other, so nothing is ever committed again.
 
-      No data is lost, so safety holds. The combination of protocol, test and machine violates
+      No data is lost, so safety holds. The combination of protocol, test and machine violates \
       liveness.
 
       """;
 
   /// The header of the table of fixes.
-  public static final String FIX_HEADER = row("fix", "stall", "command", "drawback");
+  public static final String FIX_HEADER = row("fix", "stall", "the pending command", "");
 
   private StallText() {}
 
@@ -39,7 +39,7 @@ public final class StallText {
     String cause =
         switch (run.stall().cause()) {
           case LATE_TIMERS -> "its timers don't fire";
-          case FROZEN_PROCESS -> "its process is frozen";
+          case FROZEN_PROCESS -> "its process is frozen, after messages to it were cut off";
         };
     return "The leader stalls for %s: %s"
         .formatted(Seconds.format(run.stall().length().toNanos(), 1), cause);
@@ -51,7 +51,13 @@ public final class StallText {
         run.outcome() instanceof StallOutcome.Untested
             ? ""
             : run.timeline().lines().stream()
-                .collect(Collectors.joining("\n  ", "  ", "\n  (*: leader; t2: in term 2)\n"));
+                .collect(
+                    Collectors.joining(
+                        "\n",
+                        "",
+                        "\n"
+                            + "  (*: leader; t2: in term 2; commit 5/7: 5 of its 7 entries are"
+                            + " committed)\n"));
     return "%s\n%s%s\n".formatted(title(run), timeline, describe(run.outcome()));
   }
 
@@ -78,7 +84,7 @@ public final class StallText {
             ? "committed after " + Seconds.format(it.followUpNanos().getAsLong(), 1)
             : "inconclusive";
     String stall = Seconds.format(run.stall().length().toNanos(), 1);
-    return row("none", stall, result(run.outcome()), "–")
+    return row("none", stall, result(run.outcome()), "")
         + row("follow-up command", stall, followUp, "depends on a client; the lab tests send none");
   }
 
@@ -92,7 +98,8 @@ public final class StallText {
   }
 
   private static String row(String fix, String stall, String result, String drawback) {
-    return "%-25s%-8s%-25s%s\n".formatted(fix, stall, result, drawback);
+    return "%-25s%-8s%s\n".formatted(fix, stall, result)
+        + (drawback.isEmpty() ? "" : "    drawback: %s\n".formatted(drawback));
   }
 
   private static String result(StallOutcome outcome) {
@@ -100,7 +107,7 @@ public final class StallText {
       case StallOutcome.Stalled _ -> "not committed";
       case StallOutcome.Committed it -> "committed after " + Seconds.format(it.nanos(), 1);
       case StallOutcome.SameLeader _ -> "committed, same leader";
-      case StallOutcome.Untested _ -> "inconclusive";
+      case StallOutcome.Untested it -> "not tested: " + it.reason();
     };
   }
 }

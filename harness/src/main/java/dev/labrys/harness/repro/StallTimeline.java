@@ -146,7 +146,7 @@ public record StallTimeline(
     for (long nanos = startNanos(); nanos < idleEndNanos(); nanos += STEP_NANOS) {
       String text = describe(at(nanos));
       if (!text.equals(previous)) {
-        rows.add(new Row(nanos, "  " + text));
+        rows.add(new Row(nanos, text));
       }
       previous = text;
     }
@@ -163,7 +163,7 @@ public record StallTimeline(
   private String describe(SortedMap<NodeId, NodeStatus> statuses) {
     return nodes.stream()
         .map(node -> node + (statuses.containsKey(node) ? describe(statuses.get(node)) : "  –"))
-        .map("%-30s"::formatted)
+        .map("%-22s "::formatted)
         .collect(Collectors.joining())
         .stripTrailing();
   }
@@ -172,7 +172,10 @@ public record StallTimeline(
     return (status.isLeader() ? "*" : " ")
         + " t"
         + status.term()
-        + (status.log().last() < 0 ? "" : " last " + status.log().last())
-        + (committed(status) < 0 ? "" : " commit " + committed(status));
+        + (committed(status) < 0
+            ? ""
+            : " commit "
+                + committed(status)
+                + (status.log().last() < 0 ? "" : "/" + status.log().last()));
   }
 }

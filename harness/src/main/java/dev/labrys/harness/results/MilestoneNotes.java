@@ -41,6 +41,9 @@ final class MilestoneNotes {
 
   private static String advice(Milestone milestone, Scope scope) {
     String scenario = Scenarios.reaching(milestone).name();
+    if (scope.scenarios().stream().noneMatch(row -> row.name().equals(scenario))) {
+      return "the scenario %s was not selected".formatted(scenario);
+    }
     return scope.scenarios().stream()
         .filter(row -> row.name().equals(scenario) && !row.need().isEmpty())
         .findFirst()

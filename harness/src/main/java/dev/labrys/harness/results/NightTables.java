@@ -154,6 +154,10 @@ record NightTables(Nights.Stored tonight, Nights earlier) {
   }
 
   private Cell trend(Part part, Metric metric) {
+    if (part.tally().runs(RunOutcome.VALID) > 0
+        && part.tally().statistics().performance().runs() == 0) {
+      return new Text("", "the host was overloaded");
+    }
     List<Double> series = metric.series(part, earlier);
     return series.isEmpty()
         ? new Text("")

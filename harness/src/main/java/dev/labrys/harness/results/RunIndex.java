@@ -88,7 +88,10 @@ public final class RunIndex implements AutoCloseable {
   public void close() {
     if (!writer.isShutdown()) {
       writer.close();
-      write(false, Optional.empty(), List.of("It ended with an error, before it had a verdict."));
+      write(
+          false,
+          Optional.empty(),
+          List.of("It failed or was interrupted before it had a verdict."));
     }
   }
 

@@ -120,7 +120,10 @@ public record Summarizer(
       total
           .evidence()
           .missing()
-          .forEach(subject -> notes.add(subject + " in a valid run, but only a few failed"));
+          .forEach(subject ->
+              notes.add(
+                  "not shown to work: %s in a valid run, but only a few failed"
+                      .formatted(subject)));
     }
     if (verdict.passes() && results.origin().kind() != Origin.Kind.TEST) {
       results.tests().stream()
@@ -167,7 +170,7 @@ public record Summarizer(
     long partlyAudited = part.tally().statistics().partlyAuditedRuns();
     if (partlyAudited > 0) {
       notes.add(
-          "%s%s did not audit every replica, so data that only one node has lost may be missed"
+          "%s%s did not audit every replica, so data that only one node has lost may be missed; see docs/reference/checks.md#audit"
               .formatted(prefix, CheckResult.count(partlyAudited, "valid run")));
     }
   }

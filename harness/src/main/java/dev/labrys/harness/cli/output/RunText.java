@@ -101,6 +101,14 @@ public final class RunText {
             .limit(MAX_NOTES)
             .forEach(reason -> out.paragraph(Layout.Tone.WARNING, "  ", reason));
         out.blank();
+        if (!report.stalls().intervals().isEmpty()) {
+          out.field(
+              "host",
+              "this machine stalled %s, for up to %s"
+                  .formatted(
+                      CheckResult.count(report.stalls().intervals().size(), "time"),
+                      Seconds.format(report.stalls().longestNanos(), 1)));
+        }
       }
     }
   }
@@ -160,6 +168,12 @@ public final class RunText {
                     .formatted(
                         Seconds.format(outage.nanos(), 2), Seconds.format(outage.fromNanos(), 1)))
             .orElse("no outage lasted half a second"));
+    if (availability
+        .longestOutage()
+        .filter(outage -> outage.nanos() > availability.boundNanos())
+        .isPresent()) {
+      parts.add("the bound applies only while a majority and the host are healthy");
+    }
     out.field("recovery", parts.toString());
   }
 

@@ -67,7 +67,8 @@ final class NotifyOptions {
         run(command, text, folder, terminal).ifPresent(problems::add);
       }
       if (!url.isEmpty()) {
-        post(url, text.message()).ifPresent(problem -> problems.add(WEBHOOK + ": " + problem));
+        post(url, text.message() + "\nReport: " + location(folder, terminal))
+            .ifPresent(problem -> problems.add(WEBHOOK + ": " + problem));
       }
       problems.forEach(problem -> terminal.warn("labrys: cannot notify: %s%n".formatted(problem)));
       if (!problems.isEmpty()) {
@@ -79,6 +80,18 @@ final class NotifyOptions {
     } catch (IOException _) {
       // The next night notifies again.
     }
+  }
+
+  /// Returns the address of the job in GitHub Actions, which shows the summary, or else the page.
+  private static String location(ResultsFolder folder, Terminal terminal) {
+    Map<String, String> variables = terminal.environment();
+    return variables.containsKey("GITHUB_RUN_ID")
+        ? "%s/%s/actions/runs/%s"
+            .formatted(
+                variables.get("GITHUB_SERVER_URL"),
+                variables.get("GITHUB_REPOSITORY"),
+                variables.get("GITHUB_RUN_ID"))
+        : terminal.displayPath(folder.page()).toString();
   }
 
   private static Optional<String> run(

@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
           + " Afterwards all nodes are healthy, but the new leader does not commit the command."
           + " The stall is then repeated with each possible fix. This takes a few minutes.",
       "",
-      "With a system or --set, runs the same plan on that system and reports whether it is"
+      "With a system or --set, stalls that system's leader instead, and reports whether it is"
           + " affected. The exit code is 0 either way, unless it promises idle-periods or has"
           + " another bug. See docs/background/sleep-stall.md."
     },
@@ -92,7 +92,6 @@ public final class SleepStallCommand implements Callable<Integer> {
 
   @Option(
       names = "--stall",
-      hidden = true,
       paramLabel = "TIME",
       description =
           "Duration of the stall, with a system. Default: twice its election timeout, but at least"
@@ -123,18 +122,27 @@ public final class SleepStallCommand implements Callable<Integer> {
     }
     requirePrerequisites(cluster);
     Path summary = RunFolder.create(terminal.folder(out), "summary", Instant.now()).path();
-    try (RunIndex index =
-        new RunIndex(
-            terminal.folder(out),
-            summary,
-            Listing.Kind.REPRO,
-            "the sleep stall in " + cluster.tested().name())) {
+    try (Closeable _ = terminal.stopOnInterrupt(() -> isInterrupted = true);
+        RunIndex index =
+            new RunIndex(
+                terminal.folder(out),
+                summary,
+                Listing.Kind.REPRO,
+                "the sleep stall in " + cluster.tested().name())) {
       drivers.of(cluster).check();
       index.showProgress(List.of("stalling the leader"));
-      if (isDemonstration) {
-        compareFixes(cluster);
-      } else {
-        test(cluster);
+      try {
+        if (isDemonstration) {
+          compareFixes(cluster);
+        } else {
+          test(cluster);
+        }
+      } catch (IOException e) {
+        if (!stalls.isEmpty()) {
+          // The runs so far still get their page.
+          ExitCode _ = conclude(summary, index);
+        }
+        throw e;
       }
       ExitCode code = conclude(summary, index);
       boolean hasMissed =
@@ -263,14 +271,11 @@ public final class SleepStallCommand implements Callable<Integer> {
 
   private StallRun perform(Experiment experiment, SleepStall stall, RunFolder folder)
       throws IOException {
-    Run run = Run.of(experiment, folder, drivers);
-    Runnable stop =
-        () -> {
-          isInterrupted = true;
-          run.stop();
-        };
-    try (Closeable _ = terminal.stopOnInterrupt(stop);
-        Closeable _ = new CampaignScreen(terminal).show(() -> run.progress().snapshot().step())) {
+    Run run = Run.of(experiment, folder, drivers).stoppingWhen(() -> isInterrupted);
+    try (Closeable _ =
+        new CampaignScreen(terminal)
+            .show(
+                () -> "run %d: %s".formatted(runs.size() + 1, run.progress().snapshot().step()))) {
       StallRun completed = StallRun.perform(run, experiment.cluster(), stall);
       if (isInterrupted) {
         throw new InterruptedIOException("the run was interrupted");

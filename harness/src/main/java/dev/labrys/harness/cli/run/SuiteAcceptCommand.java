@@ -82,6 +82,7 @@ public final class SuiteAcceptCommand implements Callable<Integer> {
     Suite suite = Suite.parse(path.toAbsolutePath().normalize(), updated);
     Files.writeString(path, updated);
     terminal.print("accepted until %s: %s%n".formatted(until, finding));
+    terminal.say("Until then, other bugs with the same symptom are accepted too.");
     predict(suite);
     return ExitCode.SUCCESS.code();
   }
@@ -110,7 +111,8 @@ public final class SuiteAcceptCommand implements Callable<Integer> {
         .anyMatch(part -> !part.verdict().isDecided() && part.tally().runsWith(finding) > 0)) {
       text.text(
           "If the finding is rare, further runs make up for it. If most runs show it, remove that"
-              + " combination, or give its system 'expect: violation'.");
+              + " combination, or move it to a second entry under 'systems' with 'expect:"
+              + " violation'.");
     }
     terminal.print(text);
   }

@@ -35,7 +35,7 @@ public record FaultSentences(int size) {
           case STAGGERED ->
               named(
                   change.fault(),
-                  "takes effect on the last of them, having begun at %s"
+                  "began at %s, but reaches the last node only now"
                       .formatted(Wording.time(change.recorded().startNanos())),
                   "ends");
           case MASKED ->
@@ -47,6 +47,13 @@ public record FaultSentences(int size) {
         };
     String text =
         sentence(change.isHealing() ? phrases.healed() : phrases.injected(), change.fault());
+    RecordedFault fault = change.recorded();
+    if (change.isHealing()
+        && Faults.onlyStopsProcess(fault)
+        && fault.healedNanos() != RecordedFault.NEVER
+        && fault.healedNanos() - change.nanos() > Faults.MAX_INJECTION_NANOS) {
+      text += " That takes until %s.".formatted(Wording.time(fault.healedNanos()));
+    }
     return change.otherEndNanos().isEmpty()
         ? text
         : "%s (%s %s.)"

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// The faults of a run, as facts.
 final class Faults {
   /// How long an injection may take and still count as one step for all its nodes.
-  private static final long MAX_INJECTION_NANOS = 1_000_000_000;
+  static final long MAX_INJECTION_NANOS = 1_000_000_000;
 
   private final RunEvents events;
   private final Map<RecordedFault, Fault> faults = new LinkedHashMap<>();

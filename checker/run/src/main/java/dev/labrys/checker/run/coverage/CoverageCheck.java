@@ -106,8 +106,13 @@ public final class CoverageCheck {
         .map(kind ->
             vacuous(
                 kind.toString(),
-                "%s, and %,d failed or had no reply"
-                    .formatted(kind, evidence.failures().get(kind.name()))));
+                "%s, and %,d failed or had no reply%s"
+                    .formatted(
+                        kind,
+                        evidence.failures().get(kind.name()),
+                        kind.name().endsWith(".cas")
+                            ? "; one whose comparison does not match counts as neither"
+                            : "")));
   }
 
   private Optional<CheckResult> checkFeatures() {
@@ -136,7 +141,7 @@ public final class CoverageCheck {
       return vacuous(
           "no leader change",
           "no fault caused a change of leader, so failover was not tested; make the run longer, or"
-              + " target the leader");
+              + " target the leader for longer than the recovery bound");
     }
     return valid(
         ", %,d overlapped %s, and %s"
