@@ -251,7 +251,7 @@ final class LabTest {
     CommandLineResult moved = labrys(second, "replay saved --trust");
     CommandLineResult ambiguous = labrys(second, "replay " + tree.resolve(run) + " --trust");
 
-    assertThat(moved.err()).contains("testing " + second.toRealPath().resolve("raft"));
+    assertThat(moved.err()).contains("testing raft\n");
     assertThat(moved.out()).contains("No Deadlock");
     assertThat(ambiguous.exitCode()).isEqualTo(64);
     assertThat(ambiguous.err()).contains("--system " + second.resolve("raft"));

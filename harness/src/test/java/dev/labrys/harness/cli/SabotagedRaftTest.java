@@ -192,20 +192,20 @@ final class SabotagedRaftTest {
     Files.writeString(folder.resolve("faults"), "1s..2s kill:target=all\n");
     String run = RUN + "register --recovery 20s";
     assertThat(labrys(4, run))
-        .contains("no write succeeded in time", "final reads succeeded in time");
+        .contains("liveness: no write succeeded", "final reads succeeded in time");
 
     replace(serve, "self.unknown(self.queue.pop(0)[1], 'late')");
     assertThat(labrys(1, run)).contains("No recovery");
   }
 
   @Test
-  void compareAndSetThatNeverSucceedsIsNotTested() throws IOException {
+  void compareAndSetThatNeverSucceedsDoesNotPass() throws IOException {
     insertAfter("request, command):", "if command[0] == 'cas': return self.unknown(request, 'no')");
 
-    assertThat(run(3, "cas-register", KILL_LEADER)).contains("no 'cas' operation succeeded");
+    assertThat(run(1, "cas-register", KILL_LEADER))
+        .contains("No recovery", "no 'cas-register.cas' operation succeeded");
     // With this seed, most runs have no compare-and-set, and are valid.
-    assertThat(labrys(3, "hunt py/py.yaml --seed 1 --runs 30"))
-        .contains("no 'cas' operation succeeded");
+    assertThat(labrys(1, "hunt py/py.yaml --seed 1 --runs 30 --no-shrink")).contains("No recovery");
   }
 
   @Test

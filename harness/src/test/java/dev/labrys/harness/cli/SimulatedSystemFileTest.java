@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,7 +78,7 @@ final class SimulatedSystemFileTest {
   }
 
   @Test
-  void commandThatAHuntPrintsWorksInAnyDirectory(@TempDir Path elsewhere) throws IOException {
+  void runThatAHuntSavesNeedsNoTrustInAnyDirectory(@TempDir Path elsewhere) throws IOException {
     createWith("pass" + CRASH_EARLY);
     String hunt = labrys(1, "hunt " + FILE + " --runs 1 --nodes 1 --parallel 1 --seed 1").out();
     String[] printed =
@@ -90,7 +89,7 @@ final class SimulatedSystemFileTest {
             .split(" ", -1);
 
     CommandLineResult replayed =
-        CommandLineResult.in(elsewhere, Arrays.copyOfRange(printed, 1, printed.length));
+        CommandLineResult.in(elsewhere, "replay", folder.resolve(printed[2]).toString());
 
     assertThat(replayed.exitCode()).as(replayed.err()).isEqualTo(1);
     assertThat(labrys(1, "replay " + printed[2] + " --trust --trace").out()).contains("n1 start");
