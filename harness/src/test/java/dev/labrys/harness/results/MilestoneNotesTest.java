@@ -16,7 +16,9 @@ final class MilestoneNotesTest {
   private static final Scope HUNT =
       new Scope(
           Deployment.PROCESSES,
-          List.of(new Scope.Row("membership", "", "it needs at least 3 nodes")),
+          List.of(
+              new Scope.Row("lagging-follower", "", ""),
+              new Scope.Row("membership", "", "it needs at least 3 nodes")),
           List.of(),
           List.of(),
           List.of());
@@ -45,5 +47,19 @@ final class MilestoneNotesTest {
         .last()
         .asString()
         .startsWith("snapshot transfers and compactions may be untested");
+  }
+
+  @Test
+  void givesNoAdviceAboutAScenarioThatWasNotSelected() {
+    Scope other =
+        new Scope(
+            Deployment.PROCESSES,
+            List.of(new Scope.Row("failover", "", "")),
+            List.of(),
+            List.of(),
+            List.of());
+
+    assertThat(MilestoneNotes.of(other, coverage(Map.of(COMPACTION, 0L))))
+        .anyMatch(note -> note.endsWith("was not selected"));
   }
 }
