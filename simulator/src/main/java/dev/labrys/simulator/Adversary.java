@@ -154,7 +154,7 @@ final class Adversary {
   /// Decides the fate of a message, and calls either `pass` or `drop`, now or later.
   ///
   /// @param connection the connection of the message, if it has one
-  void route(Envelope envelope, @Nullable Connection connection, Runnable pass, Runnable drop) {
+  void route(Envelope envelope, @Nullable SimConnection connection, Runnable pass, Runnable drop) {
     Summary message = envelope.message().summary();
     if (message.kind() == Summary.Kind.VOTE_REQUEST) {
       tactics.sawCampaign();

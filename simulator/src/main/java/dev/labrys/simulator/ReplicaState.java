@@ -20,13 +20,13 @@ public record ReplicaState(
     long durable) {
   /// The state of a node that has reported nothing.
   public static final ReplicaState INITIAL =
-      new ReplicaState(null, null, new Log(0, 0, new Run(0, 0, null)), 0, 0);
+      new ReplicaState(null, null, new Log(0, 0, new Segment(0, 0, null)), 0, 0);
 
   /// The terms of a log. Successive versions share their common prefix.
-  public record Log(long snapshotIndex, long lastIndex, Run lastRun) {
+  public record Log(long snapshotIndex, long lastIndex, Segment lastSegment) {
     /// Returns the term of an entry, compacted or not; 0 if it is not known.
     public long termAt(long index) {
-      return index > lastIndex ? 0 : lastRun.containing(index).term();
+      return index > lastIndex ? 0 : lastSegment.containing(index).term();
     }
 
     /// Returns the length of the prefix that this log shares with `other`.
@@ -48,40 +48,40 @@ public record ReplicaState(
 
     /// Returns whether a node with the log `other` would refuse its vote (§5.4.1).
     boolean isBehind(Log other) {
-      return lastRun.term == other.lastRun.term
+      return lastSegment.term == other.lastSegment.term
           ? lastIndex < other.lastIndex
-          : lastRun.term < other.lastRun.term;
+          : lastSegment.term < other.lastSegment.term;
     }
 
     private Log append(long index, long term) {
-      Run previous = lastRun.containing(index - 1);
+      Segment previous = lastSegment.containing(index - 1);
       return new Log(
           snapshotIndex,
           index,
-          previous.term() == term ? previous : new Run(index, term, previous));
+          previous.term() == term ? previous : new Segment(index, term, previous));
     }
 
     private Log truncate(long index) {
       return index > lastIndex
           ? this
-          : new Log(snapshotIndex, index - 1, lastRun.containing(index - 1));
+          : new Log(snapshotIndex, index - 1, lastSegment.containing(index - 1));
     }
 
     private Log compact(long index, long term) {
       return index <= lastIndex && termAt(index) == term
-          ? new Log(index, lastIndex, lastRun)
-          : new Log(index, index, new Run(index, term, INITIAL.log.lastRun));
+          ? new Log(index, lastIndex, lastSegment)
+          : new Log(index, index, new Segment(index, term, INITIAL.log.lastSegment));
     }
   }
 
   /// Consecutive entries of one term.
-  public record Run(long firstIndex, long term, @Nullable Run previous) {
-    private Run containing(long index) {
-      Run run = this;
-      while (index < run.firstIndex && run.previous != null) {
-        run = run.previous;
+  public record Segment(long firstIndex, long term, @Nullable Segment previous) {
+    private Segment containing(long index) {
+      Segment segment = this;
+      while (index < segment.firstIndex && segment.previous != null) {
+        segment = segment.previous;
       }
-      return run;
+      return segment;
     }
   }
 
@@ -157,7 +157,7 @@ public record ReplicaState(
                 isLeader,
                 term(),
                 new NodeStatus.Log(
-                    commitIndex(), log.lastIndex, log.snapshotIndex, applied, log.lastRun.term))
+                    commitIndex(), log.lastIndex, log.snapshotIndex, applied, log.lastSegment.term))
             : new NodeStatus(isLeader, term(), committed));
   }
 }

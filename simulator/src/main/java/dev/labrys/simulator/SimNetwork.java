@@ -79,7 +79,7 @@ final class SimNetwork {
   }
 
   /// @param connection null for a message that travels on its own
-  void send(int from, Output.Send message, @Nullable Connection connection) {
+  void send(int from, Output.Send message, @Nullable SimConnection connection) {
     SimNode receiver = receiver(from, message);
     Envelope envelope = new Envelope(++messages, from, message);
     if (receiver.refusesPackets()

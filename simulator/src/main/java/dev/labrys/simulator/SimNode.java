@@ -54,7 +54,7 @@ public final class SimNode {
   private final Consumer<Output> collector = this::collect;
   private final Map<Integer, SimTimer> timers = new TreeMap<>();
   private final Map<Long, Consumer<Output.Reply>> callers = new HashMap<>();
-  private final Map<Long, Connection> connections = new HashMap<>();
+  private final Map<Long, SimConnection> connections = new HashMap<>();
   private Output.@Nullable Via via;
   private long incarnation;
   private ReplicaState state = ReplicaState.INITIAL;
@@ -389,7 +389,7 @@ public final class SimNode {
       case Output.Send send -> simulation.network().send(number, send, takeConnection(send));
       case Output.Via next -> via = next;
       case Output.Close(long id) ->
-          Optional.ofNullable(connections.get(id)).ifPresent(Connection::close);
+          Optional.ofNullable(connections.get(id)).ifPresent(SimConnection::close);
       case Output.Reply reply -> reply(reply);
       case Output.SetTimer(int id, long delayNanos) ->
           timer(id).set(clock.nowNanos() + Math.clamp(delayNanos, 0, Long.MAX_VALUE / 4));
@@ -461,7 +461,7 @@ public final class SimNode {
   }
 
   /// Returns the connection that the node has selected for a message, and opens it if it is new.
-  private @Nullable Connection takeConnection(Output.Send message) {
+  private @Nullable SimConnection takeConnection(Output.Send message) {
     if (via == null) {
       return null;
     }
@@ -469,11 +469,11 @@ public final class SimNode {
     long opener = incarnation;
     via = null;
     SimNode receiver = simulation.network().receiver(number, message);
-    Connection connection =
+    SimConnection connection =
         connections.computeIfAbsent(
             id,
             _ ->
-                new Connection(
+                new SimConnection(
                     receiver,
                     isComplete -> {
                       boolean timesOut = !isComplete && receiver.isUp && random.nextBoolean();

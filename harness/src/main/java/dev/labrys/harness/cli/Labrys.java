@@ -25,6 +25,7 @@ import dev.labrys.harness.cli.run.SleepStallCommand;
 import dev.labrys.harness.cli.run.SuiteAcceptCommand;
 import dev.labrys.harness.cli.run.SuiteCommand;
 import dev.labrys.harness.cli.run.SuiteInitCommand;
+import dev.labrys.harness.cli.run.SuiteRunCommand;
 import dev.labrys.harness.cli.run.SuiteWhyCommand;
 import dev.labrys.harness.cli.run.SystemsCommand;
 import dev.labrys.harness.cli.scaffold.NewSystemCommand;
@@ -207,7 +208,7 @@ public final class Labrys {
     commandLine.addSubcommand(
         new CommandLine(new SuiteCommand())
             .addSubcommand(new SuiteInitCommand(terminal))
-            .addSubcommand(new SuiteCommand.Run(terminal, drivers))
+            .addSubcommand(new SuiteRunCommand(terminal, drivers))
             .addSubcommand(new SuiteWhyCommand(terminal))
             .addSubcommand(new SuiteAcceptCommand(terminal)));
     commandLine.addSubcommand(new CheckCommand(terminal));

@@ -219,11 +219,11 @@ public final class RunReporter {
         .toList();
   }
 
-  private static RunReport.Run run(Replay replay, String system, RunEvents events) {
+  private static RunReport.Header run(Replay replay, String system, RunEvents events) {
     Experiment experiment = replay.experiment();
     RunFolder folder = replay.folder();
     String faults = String.join(", ", experiment.nemesis().plan().faultsByName().keySet());
-    return new RunReport.Run(
+    return new RunReport.Header(
         folder.name(),
         Instant.ofEpochMilli(events.origin().wallMillis()),
         system,

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// @param stories the story of each of the [#violations], in the same order
 /// @param audit the last phase of the run
 public record RunReport(
-    Run run,
+    Header run,
     Conclusion conclusion,
     List<CheckResult> checkResults,
     History history,
@@ -141,7 +141,7 @@ public record RunReport(
   /// @param replayFaults the command that repeats exactly the same faults, whatever the plan was;
   ///   empty if there were none
   /// @param shrink the command that shrinks the run, if it has a violation
-  public record Run(
+  public record Header(
       String name,
       Instant started,
       String system,

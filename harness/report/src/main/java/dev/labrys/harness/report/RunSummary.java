@@ -4,7 +4,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.harness.report.RunReport.Run;
+import dev.labrys.harness.report.RunReport.Header;
 import dev.labrys.harness.report.RunReport.Setting;
 import java.io.IOException;
 import java.time.Instant;
@@ -100,7 +100,7 @@ record RunSummary(RunReport report) {
   }
 
   private String facts() {
-    Run run = report.run();
+    Header run = report.run();
     Latencies latencies = report.latencies();
     return fact("System", String.join(" ", run.system(), settings()).strip())
         + fact("Cluster", DisplayText.count(run.nodes(), "node") + ", " + run.deployment())

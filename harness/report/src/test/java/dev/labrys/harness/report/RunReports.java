@@ -17,7 +17,7 @@ import dev.labrys.harness.report.RunReport.LogLine;
 import dev.labrys.harness.report.RunReport.Node;
 import dev.labrys.harness.report.RunReport.NodeHealth;
 import dev.labrys.harness.report.RunReport.Recovery;
-import dev.labrys.harness.report.RunReport.Run;
+import dev.labrys.harness.report.RunReport.Header;
 import dev.labrys.harness.report.RunReport.Setting;
 import dev.labrys.harness.report.RunReport.Setup;
 import dev.labrys.harness.report.RunReport.Stalls;
@@ -43,8 +43,8 @@ import java.util.random.RandomGenerator;
 /// Test fixtures for run reports: synthetic histories with faults that slow them down.
 final class RunReports {
   static final long SECOND = 1_000_000_000L;
-  static final Run RUN =
-      new Run(
+  static final Header RUN =
+      new Header(
           "20260301T101500-register",
           Instant.parse("2026-03-01T10:15:00Z"),
           "labrys-raft",
@@ -86,7 +86,7 @@ final class RunReports {
   /// An empty run.
   static RunReport empty() {
     return new RunReport(
-        new Run(
+        new Header(
             "empty",
             Instant.EPOCH,
             "none",
@@ -125,7 +125,7 @@ final class RunReports {
     CheckedHistory checkedHistory = CheckedHistories.hostile(text);
     Setting setting = new Setting(text, text);
     return new RunReport(
-        new Run(
+        new Header(
             text, Instant.EPOCH, text, text, 1, text, 0, text, text, 5_000_000, text, text, text),
         new Conclusion(Status.INVALID, List.of(text, text)),
         List.of(

@@ -78,7 +78,7 @@ public final class RunText {
   }
 
   private String subject() {
-    RunReport.Run run = report.run();
+    RunReport.Header run = report.run();
     return "%s on %s of %s %s, %s, seed %s"
         .formatted(
             run.workload(),

@@ -36,7 +36,7 @@ final class Host {
   private final Node node;
   private final Disk disk;
   private final Executor diskThread;
-  private final Peers peers;
+  private final PeerLinks peers;
   private final NodeLog log;
   private final EventLog events;
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
@@ -56,7 +56,7 @@ final class Host {
     void run() throws IOException;
   }
 
-  Host(NodeOptions options, Disk disk, Peers peers, NodeLog log) throws IOException {
+  Host(NodeOptions options, Disk disk, PeerLinks peers, NodeLog log) throws IOException {
     this.options = options;
     this.node = new RaftAdapter(options.setup(), RaftAdapter.GroupCommit.ALL_WRITES);
     this.disk = disk;
@@ -248,7 +248,7 @@ final class Host {
     ReplicaState.Log entries = state.log();
     return (isLeader() ? "leader " : "follower ")
         + (state.term() + " " + state.commitIndex() + " applied=" + state.applied())
-        + (" last=" + entries.lastIndex() + " last-term=" + entries.lastRun().term())
+        + (" last=" + entries.lastIndex() + " last-term=" + entries.lastSegment().term())
         + (" snapshot=" + entries.snapshotIndex())
         + (" clock=" + System.currentTimeMillis() + " timer=" + clock.at(System.nanoTime()))
         + (" voters=" + (voters.isEmpty() ? "-" : String.join(",", voters)));

@@ -35,7 +35,7 @@ public final class NodeMain {
     Listener peerPort = Listener.bind("peer", options.listenPeer(), log);
     Listener clientPort = Listener.bind("client", options.listenClient(), log);
     Disk disk = new Disk(options.data(), options.setup().options().fsync());
-    Peers peers = new Peers(options, log);
+    PeerLinks peers = new PeerLinks(options, log);
     Host host = new Host(options, disk, peers, log);
     host.start();
     Runtime.getRuntime().addShutdownHook(new Thread(log::stop));

@@ -59,7 +59,7 @@ final class PlainSessions {
     if (!executed.getOrDefault(session, Set.of()).add(request.number())) {
       repetitions++;
     }
-    return new SessionResponse.Executed(Tally.times(1));
+    return new SessionResponse.Executed(CommandCounts.times(1));
   }
 
   /// How many requests were executed.

@@ -28,7 +28,7 @@ final class SessionsPropertyTest {
       Trial trial = new Trial(run, sessions -> sessions);
       trial.go();
       assertThat(trial.worstCount()).as("seed %d", run).isEqualTo(1);
-      assertThat(trial.tally.counts()).hasSize(trial.plain.executions());
+      assertThat(trial.counts.counts()).hasSize(trial.plain.executions());
       repetitions += trial.plain.repetitions();
       reasons.addAll(trial.reasons);
     }
@@ -67,7 +67,7 @@ final class SessionsPropertyTest {
     private final PlainSessions plain;
     private final List<Session> clients = new ArrayList<>();
     private final List<SessionCommand> sent = new ArrayList<>();
-    private Tally tally = new Tally();
+    private CommandCounts counts = new CommandCounts();
     private StateMachine machine;
     private long index;
     private final Set<SessionResponse.Reason> reasons =
@@ -83,7 +83,7 @@ final class SessionsPropertyTest {
     }
 
     private StateMachine machine() {
-      return damage.apply(new Sessions(tally, limits));
+      return damage.apply(new Sessions(counts, limits));
     }
 
     void go() throws WireFormatException {
@@ -148,14 +148,14 @@ final class SessionsPropertyTest {
 
     private void restart() {
       Bytes snapshot = machine.snapshot();
-      tally = new Tally();
+      counts = new CommandCounts();
       machine = machine();
       machine.restore(snapshot);
       assertThat(machine.snapshot()).isEqualTo(snapshot);
     }
 
     long worstCount() {
-      return tally.counts().values().stream().mapToLong(count -> count).max().orElse(0);
+      return counts.counts().values().stream().mapToLong(count -> count).max().orElse(0);
     }
   }
 

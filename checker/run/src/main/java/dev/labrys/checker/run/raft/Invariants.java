@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 /// - [Elections] checks terms, votes and leaders.
 /// - [Logs] checks how logs change, and that nodes keep what they have acknowledged.
 /// - [Commits] checks which entries are committed, applied and read.
-/// - [Configurations] checks membership changes.
+/// - [Memberships] checks membership changes.
 /// - [ReadQuorums] checks that a leader confirms its leadership before it serves a read.
 ///
 /// For example, n1 leads term 2 and reports a commit index of 5. [Commits] verifies that a majority
@@ -46,7 +46,7 @@ public final class Invariants implements Observer {
   private final Elections elections;
   private final Logs logs;
   private final Commits commits;
-  private final Configurations configurations;
+  private final Memberships memberships;
   private final ReadQuorums reads;
 
   /// The protocol's names of the events that some node has reported.
@@ -76,7 +76,7 @@ public final class Invariants implements Observer {
             .toList();
     this.elections = new Elections(features, nodes, waivers);
     this.logs = new Logs(features, elections, committed, waivers);
-    this.configurations = new Configurations(features, members, names.size(), committed, waivers);
+    this.memberships = new Memberships(features, members, names.size(), committed, waivers);
     this.commits = new Commits(features, nodes, elections, logs, committed, waivers);
     this.reads = new ReadQuorums(nodes, waivers);
   }
@@ -130,12 +130,12 @@ public final class Invariants implements Observer {
     if (input instanceof Input.Start start) {
       // The event files of real nodes do not name the initial voters.
       if (!start.members().isEmpty()) {
-        configurations.initial = new Event.Members(start.members(), List.of());
+        memberships.initial = new Event.Members(start.members(), List.of());
       }
       logs.starting(node);
       commits.starting(node);
-      configurations.starting(node);
-      node.start(configurations.initial);
+      memberships.starting(node);
+      node.start(memberships.initial);
     } else if (input instanceof Input.Request request) {
       commits.requested(request.id());
       reads.requested(request.id());
@@ -186,14 +186,14 @@ public final class Invariants implements Observer {
       case Event.Entry entry -> {
         saw("entry", Feature.LOG);
         elections.changeLog(node, () -> logs.append(node, entry));
-        configurations.append(entry);
+        memberships.append(entry);
       }
       case Event.Config config -> {
         seen.add("config");
-        if (configurations.declaresPoint(node)) {
+        if (memberships.declaresPoint(node)) {
           seen.add("config with config-at-*");
         }
-        configurations.append(node, config);
+        memberships.append(node, config);
       }
       case Event.Truncate(long index) ->
           elections.changeLog(node, () -> logs.truncate(node, index));
@@ -208,7 +208,7 @@ public final class Invariants implements Observer {
       case Event.Apply apply -> {
         saw("apply", Feature.APPLY);
         commits.apply(node, apply);
-        configurations.applied(node);
+        memberships.applied(node);
       }
       case Event.Restore(long index) -> commits.restore(node, index);
       case Event.Digest digest -> commits.digest(node, digest);
@@ -256,7 +256,7 @@ public final class Invariants implements Observer {
     node.state = state;
     reads.changed(node);
     if (!node.isRecovering) {
-      configurations.state(node, before);
+      memberships.state(node, before);
     }
     finishRecovery(node);
     commits.state(node, before);
@@ -282,7 +282,7 @@ public final class Invariants implements Observer {
     }
     if (!node.isRecovering) {
       logs.stepped(node);
-      configurations.stepped(node);
+      memberships.stepped(node);
     }
   }
 
@@ -296,7 +296,7 @@ public final class Invariants implements Observer {
   ///
   /// @param durableTerm a term that the node has persisted
   void restarted(int number, long durableTerm) {
-    node(number).start(configurations.initial);
+    node(number).start(memberships.initial);
     node(number).state =
         new Event.State(durableTerm, Event.State.UNKNOWN_VOTE, Event.Role.FOLLOWER, 0);
   }

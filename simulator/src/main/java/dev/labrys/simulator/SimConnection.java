@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 ///
 /// Its messages travel like any others. It restores their order, discards duplicates, and breaks at
 /// the first one that is lost.
-final class Connection {
+final class SimConnection {
   private final SimNode receiver;
   private final long receiverEpoch;
   private final Consumer<Boolean> onEnd;
@@ -26,7 +26,7 @@ final class Connection {
   }
 
   /// @param onEnd is called at most once, with whether all messages have arrived
-  Connection(SimNode receiver, Consumer<Boolean> onEnd) {
+  SimConnection(SimNode receiver, Consumer<Boolean> onEnd) {
     this.receiver = receiver;
     this.receiverEpoch = receiver.incarnation();
     this.onEnd = onEnd;

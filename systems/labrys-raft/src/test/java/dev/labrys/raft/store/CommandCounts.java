@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// A state machine that returns how often each text command has been executed.
-final class Tally implements StateMachine {
+final class CommandCounts implements StateMachine {
   private final Map<String, Long> counts = new TreeMap<>();
 
   Map<String, Long> counts() {

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 /// The connections to and from the other nodes of the cluster.
-final class Peers {
+final class PeerLinks {
   private final NodeOptions options;
   private final Map<Integer, PeerLink> links = new HashMap<>();
 
-  Peers(NodeOptions options, NodeLog log) {
+  PeerLinks(NodeOptions options, NodeLog log) {
     this.options = options;
     options
         .peers()

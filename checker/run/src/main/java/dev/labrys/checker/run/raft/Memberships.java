@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Checks that nodes use the configurations in their logs, and that leaders change them safely.
-final class Configurations {
+final class Memberships {
   /// The maximum number of nodes for which quorums are compared, which is done by enumeration.
   private static final int MAX_COMPARED_NODES = 12;
 
@@ -46,7 +46,7 @@ final class Configurations {
   /// @param lastIndex the end of its log when they were first seen
   private record Mismatch(Position entry, Event.Members used, long lastIndex) {}
 
-  Configurations(
+  Memberships(
       Set<Feature> features,
       List<Integer> initialVoters,
       int nodes,
