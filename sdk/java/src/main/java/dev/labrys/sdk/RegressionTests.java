@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// Runs the regression tests that `labrys keep` has saved, from any test framework.
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 /// }
 /// ```
 public final class RegressionTests {
+  /// A replay may have to build its system first.
+  private static final long TIMEOUT_HOURS = 2;
+
   private RegressionTests() {}
 
   /// Runs `labrys replay` for each file in `testdata/labrys` beside a system file. The runs are
@@ -95,7 +99,10 @@ public final class RegressionTests {
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
       process.getOutputStream().close();
-      return process.waitFor();
+      if (!process.waitFor(TIMEOUT_HOURS, TimeUnit.HOURS)) {
+        throw new IOException(String.join(" ", command) + " timed out");
+      }
+      return process.exitValue();
     } finally {
       process.destroy();
     }

@@ -2,11 +2,15 @@ package dev.labrys.cluster.container;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.exception.NotFoundException;
+import dev.labrys.cluster.config.Durations;
+import dev.labrys.cluster.host.Await;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,6 +23,7 @@ import org.testcontainers.utility.TestcontainersConfiguration;
 /// with `localhost/`.
 public final class Engine {
   private static final String LOOPBACK = "127.0.0.1";
+  private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern MESSAGE =
       Pattern.compile("\"message\"\\s*:\\s*\"((?:[^\"\\\\]|\\\\.)*)\"");
 
@@ -103,10 +108,30 @@ public final class Engine {
     return unlessMissing(() -> client.inspectImageCmd(name).exec()).isPresent();
   }
 
-  /// Sends a request to the engine.
+  /// Sends a request to the engine. An interrupt does not end it, because cleanup runs on
+  /// interrupted threads.
   ///
   /// @param task describes the request for the error message "cannot ..."
   static <T> T call(String task, Supplier<T> request) throws IOException {
+    return call(task, REQUEST_TIMEOUT, request);
+  }
+
+  /// Waits for the request in another thread, because the connection of Testcontainers has no
+  /// timeout.
+  static <T> T call(String task, Duration timeout, Supplier<T> request) throws IOException {
+    CompletableFuture<T> reply =
+        CompletableFuture.supplyAsync(
+            request, Thread.ofPlatform().daemon().name("engine-request")::start);
+    if (!Await.untilUninterruptibly(timeout, reply::isDone)) {
+      throw new IOException(
+          "can't %s: the Docker engine did not respond within %s"
+              .formatted(task, Durations.format(timeout.toNanos())));
+    }
+    return callWithOwnTimeout(task, reply::join);
+  }
+
+  /// Sends a request that limits its own duration, such as a build or a download.
+  static <T> T callWithOwnTimeout(String task, Supplier<T> request) throws IOException {
     try {
       return request.get();
     } catch (RuntimeException e) {

@@ -6,7 +6,6 @@ import com.github.dockerjava.api.command.RemoveContainerCmd;
 import com.github.dockerjava.api.command.RemoveNetworkCmd;
 import com.github.dockerjava.api.command.RemoveVolumeCmd;
 import com.github.dockerjava.api.command.SyncDockerCmd;
-import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
 import dev.labrys.cluster.host.Await;
@@ -56,15 +55,14 @@ final class EngineResources {
       return kind.name().toLowerCase(Locale.ROOT) + " " + id;
     }
 
-    /// Tries once to remove the resource.
+    /// Tries once to remove the resource, unless it is already gone.
     void remove() throws IOException {
-      try {
-        removal.exec();
-      } catch (NotFoundException e) {
-        // It is already gone.
-      } catch (RuntimeException e) {
-        throw new IOException("can't remove %s: %s".formatted(name(), Engine.explain(e)), e);
-      }
+      Engine.lookUp(
+          "remove " + name(),
+          () -> {
+            removal.exec();
+            return id;
+          });
     }
   }
 
@@ -125,8 +123,9 @@ final class EngineResources {
     if (Boolean.parseBoolean(System.getenv(ImplicitDownloads.RYUK_DISABLED))) {
       // Without Ryuk, Testcontainers removes containers in its own shutdown hook, which fails if
       // they are removed concurrently.
+      String label = RunLabels.LABEL + "=" + run;
       Await.untilUninterruptibly(
-          GRACE_PERIOD, () -> containers(RunLabels.LABEL + "=" + run).isEmpty());
+          GRACE_PERIOD, () -> Engine.call("list containers", () -> containers(label)).isEmpty());
     }
     remove(run);
   }

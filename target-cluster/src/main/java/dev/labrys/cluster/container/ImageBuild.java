@@ -2,7 +2,6 @@ package dev.labrys.cluster.container;
 
 import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.command.InspectImageResponse;
-import com.github.dockerjava.api.exception.DockerException;
 import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.TemporaryFolders;
@@ -99,7 +98,7 @@ public final class ImageBuild {
             + new Fingerprint().add(dockerfile.toString()).text().substring(0, 12);
     synchronized (BUILT) {
       if (!BUILT.contains(dockerfile)) {
-        Engine.call(
+        Engine.callWithOwnTimeout(
             "build " + dockerfile,
             () -> await(engine.client().buildImageCmd(dockerfile.toFile()), name));
         BUILT.add(dockerfile);
@@ -166,7 +165,7 @@ public final class ImageBuild {
             "the engine at %s has no image %s, and localhost/ images are never pulled: %s"
                 .formatted(engine, name, advice));
       }
-      Engine.call(
+      Engine.callWithOwnTimeout(
           "download " + name, () -> new RemoteDockerImage(DockerImageName.parse(name)).get());
     }
     return image;
@@ -234,7 +233,7 @@ public final class ImageBuild {
         BuildImageCmd command =
             engine.client().buildImageCmd(in).withLabels(Map.of(Fingerprint.LABEL, fingerprint));
         arguments.forEach(command::withBuildArg);
-        Engine.call("build the image " + name, () -> await(command, name));
+        Engine.callWithOwnTimeout("build the image " + name, () -> await(command, name));
       }
     } finally {
       FileTrees.delete(folder);
@@ -258,8 +257,8 @@ public final class ImageBuild {
 
   private void remove(String id) {
     try {
-      engine.client().removeImageCmd(id).exec();
-    } catch (DockerException e) {
+      Engine.call("remove the image " + id, engine.client().removeImageCmd(id)::exec);
+    } catch (IOException e) {
       // A container still uses the old image, so leave it.
       return;
     }
