@@ -10,6 +10,6 @@ dependencies:
   - consul
   - docker-compose
   # The documentation site, the workflows and the scripts.
-  - mdbook
+  - mdbook=0.5.2
   - actionlint
   - shellcheck

@@ -99,12 +99,13 @@ describe() {
   }' "$results/$1.result"
 }
 
-# Prints the results of the named steps and their totals, and fails unless all have passed.
+# Prints the results of the named steps, their first failures and the totals. Fails unless all have passed.
 summarize() {
   local name files=()
   echo
   for name; do
     describe "$name"
+    has_passed "$name" || sed -n 's/^FAIL:\? */          /p' "$results/$name.log" | awk 'NR <= 10'
     files+=("$results/$name.result")
   done
   printf 'finished in %d:%02d\n' $((SECONDS / 60)) $((SECONDS % 60))
@@ -119,9 +120,9 @@ count_tests() {
   find . -type d -name surefire-reports -prune -exec rm -r {} +
   # Maven would otherwise skip the modules that depend on one with a failed test.
   "$@" -B -ntp --fail-at-end -Dmaven.test.failure.ignore || status=$?
-  find . -path '*/surefire-reports/TEST-*.xml' -exec cat {} + | awk '
-    /^ *<testcase / { tests++ }
-    /^ *<(failure|error)[ >]/ { failed++ }
+  find . -path '*/surefire-reports/TEST-*.xml' -exec cat {} + | awk -F '"' '
+    /^ *<testcase / { tests++; name = $4 "." $2 }
+    /^ *<(failure|error)[ >]/ { failed++; print "FAIL: " name }
     /^ *<skipped/ { skipped++ }
     END {
       printf "\n%d passed, %d failed, %d skipped\n", tests - failed - skipped, failed, skipped

@@ -35,7 +35,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - run: cargo install mdbook --locked --version 0.5.2
+      - run: cargo install mdbook --locked --version "$(sed -n 's/.*- mdbook=//p' environment.yml)"
       - name: Build
         id: build
         run: |

@@ -16,7 +16,7 @@ script=$(readlink -f "$0")
 export K8S_DIR=${K8S_DIR:-${TMPDIR:-/tmp}/labrys-kubernetes}
 state=$K8S_DIR/state
 export PATH=$K8S_DIR/programs/bin:$PATH KUBECONFIG=${K8S_KUBECONFIG:-$state/admin.conf} KUBECACHEDIR=$state/cache
-readonly version=1.34.3 gateway=10.88.0.1 api=10.96.0.1
+readonly gateway=10.88.0.1 api=10.96.0.1
 
 fail() {
   echo "cluster.sh: $*" >&2
@@ -34,13 +34,13 @@ await() {
 
 install_programs() {
   if [[ ! -x $K8S_DIR/programs/bin/kubelet ]]; then
-    MAMBA_ROOT_PREFIX=$K8S_DIR/mamba micromamba create --quiet --yes --prefix "$K8S_DIR/programs" --channel conda-forge \
-      "kubernetes-server=$version" "kubernetes-client=$version" coredns=1.8.4
+    MAMBA_ROOT_PREFIX=$K8S_DIR/mamba micromamba create --quiet --yes --prefix "$K8S_DIR/programs" \
+      --file "${script%/*}/environment.yml"
   fi
   if [[ ! -d $K8S_DIR/debian ]]; then
     local downloads package
     downloads=$(mktemp -d)
-    (cd "$downloads" && apt-get download -qq busybox-static containernetworking-plugins etcd-client)
+    (cd "$downloads" && grep '^[a-z]' "${script%/*}/apt-packages.txt" | xargs apt-get download -qq)
     for package in "$downloads"/*.deb; do dpkg-deb --extract "$package" "$K8S_DIR/debian"; done
     rm -r "$downloads"
   fi
@@ -110,7 +110,7 @@ up() {
   await 180 test -e "$state/started"
   await 180 "$script" kubectl wait --for=condition=Ready node/node
   await 60 "$script" kubectl get serviceaccount default
-  echo "Kubernetes $version is ready after $SECONDS s"
+  echo "Kubernetes is ready after $SECONDS s"
 }
 
 isolate_mounts() {

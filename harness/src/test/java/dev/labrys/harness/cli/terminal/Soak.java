@@ -101,7 +101,7 @@ public final class Soak {
   private void perform(FaultKind kind, int number) throws IOException {
     MachineInspection inspection = new MachineInspection(machine);
     // Each kind is killed in one round and not in the next.
-    boolean isKilled = (number + number / FaultKind.values().length) % 2 == 1;
+    boolean isKilled = (kind.ordinal() + (number - 1) / FaultKind.values().length) % 2 == 0;
     int millis = isKilled ? random.nextInt(KILLED_WITHIN_MILLIS) : MAX_MILLIS;
     String end = end(run(millis, arguments(kind)), isKilled);
     boolean hasInjectedFault = hasInjectedFault();
