@@ -14,7 +14,8 @@ public interface ClientFactory {
   Client client(
       SequencedMap<NodeId, Address> nodes, Client.Routing routing, SystemSettings settings);
 
-  /// Returns the status of a node; empty if it does not report one promptly.
+  /// Returns the status of a node; empty if it does not report one in time. A node that reports
+  /// none for a whole recovery bound is stuck, so allow for the slowest reply of a healthy one.
   default Optional<NodeStatus> status(Address node, SystemSettings settings) {
     return Optional.empty();
   }

@@ -119,6 +119,9 @@ public interface Cluster extends Extensible, AutoCloseable {
     /// Returns the address at which `viewer` reaches `node`. It is stable until the cluster is
     /// closed.
     Address address(NodeId node, Party viewer);
+
+    /// Like [Cluster#status], but waits for a node that is slow to answer.
+    Optional<NodeStatus> status(NodeId node, Duration timeout);
   }
 
   /// Hands over leadership on request.

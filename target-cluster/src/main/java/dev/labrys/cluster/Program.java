@@ -18,6 +18,9 @@ import java.util.function.Function;
 /// The program that each node of a system runs. What only some programs can do is in the nested
 /// interfaces.
 public interface Program extends Extensible {
+  /// How long to wait for a [#status], unless the node is suspected of being slow. It is short,
+  /// because finding the leader means asking nodes that may be paused.
+  Duration STATUS_TIMEOUT = Duration.ofMillis(200);
 
   /// The name of the port for peer traffic.
   String PEER_PORT = "peer";
@@ -70,7 +73,8 @@ public interface Program extends Extensible {
   /// Returns the status that a node reports; empty if the request times out or is not supported.
   ///
   /// @param ports resolves a [port name][#ports] to an address
-  default Optional<NodeStatus> status(NodeId node, Function<String, Address> ports) {
+  default Optional<NodeStatus> status(
+      NodeId node, Function<String, Address> ports, Duration timeout) {
     return Optional.empty();
   }
 

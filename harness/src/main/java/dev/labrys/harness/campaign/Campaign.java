@@ -2,6 +2,7 @@ package dev.labrys.harness.campaign;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunFolder;
@@ -155,7 +156,10 @@ public final class Campaign {
           && runResult.checkResults().stream()
               .noneMatch(check -> check.isAnomaly() || check.status() == Status.UNKNOWN)) {
         executor.discard(experiment);
-        return Result.NONE;
+        // The run that takes a minority away is the longest, and shorter ones can't replace it.
+        return new Result(
+            Tally.EMPTY.expecting(Evidence.ofAvailability(runResult.record().events())),
+            Optional.empty());
       }
       return new Result(result, Optional.of(experiment));
     } catch (CancellationException _) {

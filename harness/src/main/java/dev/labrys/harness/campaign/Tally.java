@@ -156,8 +156,18 @@ public record Tally(
 
   /// Returns a copy that passes only if a valid run has checked `invariant`.
   public Tally expecting(Invariant invariant) {
+    return expecting(Evidence.NONE.expecting(invariant));
+  }
+
+  /// Returns a copy that passes only if valid runs have observed what `other` expects.
+  Tally expecting(Evidence other) {
     return new Tally(
-        counts, evidence.expecting(invariant), findings, undecided, problems, statistics);
+        counts,
+        evidence.plus(other.withoutObservations()),
+        findings,
+        undecided,
+        problems,
+        statistics);
   }
 
   /// Returns these results as they would have been, had `known` accepted their findings by ID.

@@ -55,7 +55,7 @@ public record AccessCheck(Optional<String> problem, Optional<NodeStatus> status)
     }
     Optional<NodeStatus> status = Optional.empty();
     for (int attempt = 0; attempt < STATUS_ATTEMPTS && status.isEmpty(); attempt++) {
-      status = program.status(node, _ -> address);
+      status = program.status(node, _ -> address, Program.STATUS_TIMEOUT);
     }
     return new AccessCheck(Optional.empty(), status);
   }

@@ -18,12 +18,14 @@ import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.UnexpectedExit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /// Polls each node, and records its status, exits and logged crashes, until it is closed.
 final class ClusterMonitor implements AutoCloseable {
@@ -33,6 +35,7 @@ final class ClusterMonitor implements AutoCloseable {
   private final Cluster cluster;
   private final Timeline timeline;
   private final RunRecorder recorder;
+  private final Function<NodeId, Optional<Duration>> timeouts;
 
   private final Map<NodeId, Watch> watches = new ConcurrentHashMap<>();
   private volatile boolean isClosed;
@@ -45,7 +48,13 @@ final class ClusterMonitor implements AutoCloseable {
     private volatile boolean hasHash;
   }
 
-  ClusterMonitor(Cluster cluster, Timeline timeline, RunRecorder recorder) {
+  /// @param timeouts returns the timeout for a node that needs a longer one than the default
+  ClusterMonitor(
+      Cluster cluster,
+      Timeline timeline,
+      RunRecorder recorder,
+      Function<NodeId, Optional<Duration>> timeouts) {
+    this.timeouts = timeouts;
     this.cluster = cluster;
     this.timeline = timeline;
     this.recorder = recorder;
@@ -111,7 +120,11 @@ final class ClusterMonitor implements AutoCloseable {
     Optional<NodeStatus> status = Optional.empty();
     NodeState state = NodeState.RUNNING;
     try {
-      status = cluster.status(node);
+      Optional<Duration> timeout = timeouts.apply(node);
+      status =
+          timeout.isPresent() && cluster instanceof Cluster.Addressable servers
+              ? servers.status(node, timeout.get())
+              : cluster.status(node);
       // An exit must precede the status of the next process in the record.
       recordFailures(node);
       state = cluster.state(node);

@@ -4,17 +4,20 @@ import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.checker.run.liveness.Liveness;
 import dev.labrys.checker.run.liveness.LivenessWatch;
 import dev.labrys.checker.run.liveness.Obligation;
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Request;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.workload.ClientPool;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +33,9 @@ final class LivenessProbe {
 
   /// The maximum additional time for which a run waits while the host stalls.
   private static final long MAX_STALLED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /// The longest wait for a status, which may delay the end of the run.
+  private static final long MAX_POLL_NANOS = TimeUnit.SECONDS.toNanos(4);
 
   /// The number of writes after the faults, and of successes of each model, before a run may end
   /// early.
@@ -55,6 +61,7 @@ final class LivenessProbe {
   private long plannedEndNanos = Long.MAX_VALUE;
   private volatile boolean isQuiet;
   private volatile boolean holdsPlan;
+  private volatile Set<String> lagging = Set.of();
 
   /// @param rate the request rate of the load, of which retries take at most half; 0 means
   ///   unlimited
@@ -100,11 +107,21 @@ final class LivenessProbe {
     }
     holdsPlan = lastDecidedNanos < nowNanos && mayWait(lastDecidedNanos);
     // A retry begins as late as it can still succeed within the bound, so short windows have none.
-    retry(
-        watch.failing(
-            nowNanos >= plannedEndNanos
-                ? nowNanos
-                : nowNanos - boundNanos + Liveness.patienceNanos(boundNanos)));
+    long dueNanos =
+        nowNanos >= plannedEndNanos
+            ? nowNanos
+            : nowNanos - boundNanos + Liveness.patienceNanos(boundNanos);
+    retry(watch.failing(dueNanos));
+    lagging = watch.lagging(dueNanos);
+  }
+
+  /// Returns how long the next poll of a node should wait, if the node seems to be stuck. It may
+  /// only be slow to report its status. Thread-safe.
+  Optional<Duration> pollTimeout(NodeId node) {
+    return lagging.contains(node.name())
+        ? Optional.of(
+            Duration.ofNanos(Math.min(MAX_POLL_NANOS, Liveness.patienceNanos(boundNanos))))
+        : Optional.empty();
   }
 
   private void retry(Map<Obligation, Request> failing) {

@@ -66,7 +66,7 @@ final class NodeEvents implements Closeable {
     } catch (IOException | RuntimeException e) {
       isOver = true;
       recorder.record(
-          new Entry.Deviation(
+          new Entry.Malfunction(
               "the nodes' events could not be checked: "
                   + Objects.toString(e.getMessage(), e.toString())));
     }

@@ -17,6 +17,7 @@ import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.OperationRecorder;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -81,7 +82,9 @@ record ProgramConnector(
 
   private ClientPool pool(
       List<Client> clients, OperationRecorder recorder, ClientPool.Listener listener) {
-    AdaptiveTimeout growth = new AdaptiveTimeout(maxTimeout, timeline);
+    // The pool staggers the timeouts, but each client must be able to wait for the whole one.
+    AdaptiveTimeout growth =
+        new AdaptiveTimeout(Collections.max(List.of(timeout, maxTimeout)), timeline);
     if (timeline instanceof Fibers fibers) {
       return ClientPool.simulated(
           clients.stream()

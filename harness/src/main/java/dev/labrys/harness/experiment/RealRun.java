@@ -299,10 +299,10 @@ final class RealRun {
       if (started.program() instanceof Program.Diagnostics diagnostics) {
         diagnostics
             .malformedStatuses()
-            .forEach(reason -> recorder.record(new Entry.Deviation(reason)));
+            .forEach(reason -> recorder.record(new Entry.Malfunction(reason)));
       }
       if (bug.get() != null) {
-        recorder.record(new Entry.Deviation("the harness failed: " + bug.get()));
+        recorder.record(new Entry.Malfunction("the harness failed: " + bug.get()));
       }
       if (isTestFinished) {
         recorder.finish();

@@ -306,7 +306,7 @@ public final class Run {
               recorder::record,
               progress::onIncident);
       this.probe = new LivenessProbe(recorder, timeline, experiment.load().rate());
-      this.monitor = new ClusterMonitor(cluster, timeline, recorder);
+      this.monitor = new ClusterMonitor(cluster, timeline, recorder, probe::pollTimeout);
       nemesis.holdWhile(probe::holdsPlan);
     }
 

@@ -158,7 +158,7 @@ public final class RunReporter {
     for (Violation violation : judged.violations()) {
       try {
         stories.add(Stories.of(judged, record, violation));
-      } catch (IOException | RuntimeException | StackOverflowError e) {
+      } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
         stories.add(Story.of(violation).withNotes(List.of("The story could not be told: " + e)));
       }
     }
@@ -175,7 +175,7 @@ public final class RunReporter {
     try {
       JsonFiles.write(folder.results(), ResultsFile.of(report));
       report = writePage(folder, report, isOwnRun);
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
       // The verdict stands, whatever becomes of its presentation.
       report = report.withRemark("the report could not be saved: " + e);
     }
@@ -239,7 +239,7 @@ public final class RunReporter {
         replay.shrink());
   }
 
-  private static List<RunReport.Node> nodes(RunFolder folder, RunEvents events) throws IOException {
+  private static List<RunReport.Node> nodes(RunFolder folder, RunEvents events) {
     // Node names become file names, and the history is not trusted.
     List<RunReport.Node> nodes = new ArrayList<>();
     List<NodePeriod> periods = events.periods();

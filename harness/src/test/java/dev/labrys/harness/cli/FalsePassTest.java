@@ -66,6 +66,18 @@ final class FalsePassTest {
     assertThat(result.out()).contains("acknowledged while all nodes were down");
   }
 
+  /// The first run needs about five bounds, while shorter ones finish beside it.
+  @Test
+  void huntDoesNotPassWithoutItsRunThatTakesAMinorityAway() {
+    String command =
+        "hunt --deploy processes --nodes 3 --scenario isolated-leader --recovery 1m --time 40s"
+            + " --parallel 2 --seed 1";
+
+    CommandLineResult result = CommandLineResult.in(folder, command.split(" ", -1));
+
+    assertThat(result.out()).as(result.err()).contains("INCONCLUSIVE");
+  }
+
   @Test
   void malformedReplyDoesNotHideLostData() throws IOException {
     Path node = folder.resolve("mystore/node.py");

@@ -205,6 +205,9 @@ public sealed interface Entry {
   /// The run did not go as its experiment prescribes.
   record Deviation(String reason) implements Entry {}
 
+  /// Labrys has failed, or a node has violated its protocol. No load on the host explains that.
+  record Malfunction(String reason) implements Entry {}
+
   /// The system file has declared that real nodes report something, such as their status.
   ///
   /// @param isReported whether any of them did

@@ -103,6 +103,7 @@ final class RunRecordTest {
           new Entry.HostMonitored(3, 2),
           new Entry.AdapterFailed("it hung"),
           new Entry.Deviation("stopped"),
+          new Entry.Malfunction("malformed status"),
           new Entry.ReportsDeclared("status", false),
           new Entry.Audited(AuditStep.LOCAL, "n1", 1, 2, 3, 4, "timed out"),
           new Entry.Hashed("n1", new ReplicaHash("7", "9f3a")),

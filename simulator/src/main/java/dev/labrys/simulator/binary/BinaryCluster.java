@@ -239,7 +239,12 @@ public final class BinaryCluster
 
   @Override
   public Optional<NodeStatus> status(NodeId id) {
-    return state(id) == NodeState.RUNNING ? member(id).status() : Optional.empty();
+    return status(id, Program.STATUS_TIMEOUT);
+  }
+
+  @Override
+  public Optional<NodeStatus> status(NodeId id, Duration timeout) {
+    return state(id) == NodeState.RUNNING ? member(id).status(timeout) : Optional.empty();
   }
 
   @Override
@@ -412,10 +417,10 @@ public final class BinaryCluster
     }
 
     /// Reuses a recent answer, because a plan that waits for a leader asks every few milliseconds.
-    Optional<NodeStatus> status() {
+    Optional<NodeStatus> status(Duration timeout) {
       if (fibers.nanos() >= statusExpiryNanos) {
         Server asked = server();
-        status = program.status(id(), this::address).filter(_ -> !asked.stopped.isDone());
+        status = program.status(id(), this::address, timeout).filter(_ -> !asked.stopped.isDone());
         statusExpiryNanos = fibers.nanos() + pollInterval().toNanos() / 2;
       }
       return status;

@@ -313,7 +313,12 @@ public abstract class MachineCluster<N extends MachineNode>
 
   @Override
   public Optional<NodeStatus> status(NodeId node) {
-    return program.status(node, table.ports(node));
+    return status(node, Program.STATUS_TIMEOUT);
+  }
+
+  @Override
+  public Optional<NodeStatus> status(NodeId node, Duration timeout) {
+    return program.status(node, table.ports(node), timeout);
   }
 
   @Override

@@ -315,7 +315,12 @@ public final class RunningCluster
 
   @Override
   public Optional<NodeStatus> status(NodeId node) {
-    Optional<NodeStatus> status = program.status(node, _ -> client(node));
+    return status(node, Program.STATUS_TIMEOUT);
+  }
+
+  @Override
+  public Optional<NodeStatus> status(NodeId node, Duration timeout) {
+    Optional<NodeStatus> status = program.status(node, _ -> client(node), timeout);
     if (status.isPresent()) {
       nodesWithStatus.add(node);
     }

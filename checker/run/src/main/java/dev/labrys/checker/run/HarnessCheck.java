@@ -34,6 +34,11 @@ record HarnessCheck(RunEvents events) {
     if (adapterFailure.isPresent()) {
       return failure("adapter failed", adapterFailure.get());
     }
+    List<Entry.Malfunction> malfunctions = events.entries(Entry.Malfunction.class);
+    if (!malfunctions.isEmpty()) {
+      return CheckResult.StatusOnly.anomaly(
+          CHECKER, "malfunction", malfunctions.getFirst().reason());
+    }
     List<String> deviations =
         events.entries(Entry.Deviation.class).stream().map(Entry.Deviation::reason).toList();
     if (!events.isComplete()) {

@@ -31,6 +31,17 @@ final class HarnessCheckTest {
   }
 
   @Test
+  void aStalledHostDoesNotExplainAMalfunction() {
+    RunScript run = new RunScript();
+    run.stall(0, 10);
+    run.change(run.inject("n1"), FaultPhase.FAILED, "timed out");
+    run.at(10).record(new Entry.Malfunction("n1 answered 'ok ok' to 'status'"));
+    run.finish();
+
+    assertThat(run.result("harness").isAnomaly()).isTrue();
+  }
+
+  @Test
   void faultThatNeedsNoHealingIsNotSlow() {
     RunScript run = new RunScript();
     run.change(run.inject("n1", FaultEffect.INSTANTANEOUS), FaultPhase.HEALED, "");

@@ -47,12 +47,12 @@ final class NemesisOptions {
       paramLabel = "TIME",
       description =
           "The bound within which a healthy majority must make progress; see"
-              + " docs/reference/liveness.md. Default: that of the system file, or else "
+              + " docs/reference/liveness.md. Default: that of the system file, or else the"
+              + " longest of "
               + Experiment.ClusterPlan.MIN_RECOVERY_SECONDS
-              + "s or "
+              + "s, "
               + Experiment.ClusterPlan.RECOVERY_ELECTIONS
-              + " election timeouts,"
-              + " whichever is longer.")
+              + " election timeouts and 2.5 client timeouts.")
   private @Nullable Duration recovery;
 
   /// @param cluster the cluster under test

@@ -211,7 +211,22 @@ public final class SleepStallCommand implements Callable<Integer> {
     terminal.say(
         "%s\n%s"
             .formatted(answer.verdict().toUpperCase(Locale.ROOT), answer.explanation().indent(2)));
-    Path page = summary.resolve(Listing.Kind.REPRO.page());
+    try {
+      writePage(summary.resolve(Listing.Kind.REPRO.page()), answer);
+      index.finish(
+          hasBugs ? Status.INVALID : answer.status(),
+          List.of(answer.verdict(), answer.explanation()),
+          List.of());
+    } catch (IOException e) {
+      terminal.warn("labrys: the report could not be saved: %s%n".formatted(e));
+    }
+    if (hasBugs) {
+      return ExitCode.VIOLATION;
+    }
+    return answer.status() == Status.INVALID ? ExitCode.SUCCESS : ExitCode.of(answer.status());
+  }
+
+  private void writePage(Path page, StallAnswer answer) throws IOException {
     AtomicFile.write(
         page,
         new StallPage(
@@ -221,15 +236,7 @@ public final class SleepStallCommand implements Callable<Integer> {
                 stalls.stream().map(run -> run.toCase(StallText.title(run), "")).toList(),
                 fixes)
             ::write);
-    index.finish(
-        hasBugs ? Status.INVALID : answer.status(),
-        List.of(answer.verdict(), answer.explanation()),
-        List.of());
     terminal.print("\n  report  %s\n".formatted(terminal.displayPath(page)));
-    if (hasBugs) {
-      return ExitCode.VIOLATION;
-    }
-    return answer.status() == Status.INVALID ? ExitCode.SUCCESS : ExitCode.of(answer.status());
   }
 
   /// Runs and prints the stall for each cause that the cluster supports.

@@ -1,42 +1,17 @@
 package dev.labrys.harness.cli.run;
 
-import dev.labrys.checker.result.CheckResult;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.cluster.SystemMissingException;
-import dev.labrys.cluster.container.ContainersUnavailable;
-import dev.labrys.harness.campaign.Deadline;
-import dev.labrys.harness.campaign.Shard;
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.DeploymentArgument;
-import dev.labrys.harness.cli.terminal.Diagnosis;
-import dev.labrys.harness.cli.terminal.ShardArgument;
 import dev.labrys.harness.cli.terminal.Terminal;
-import dev.labrys.harness.experiment.Drivers;
-import dev.labrys.harness.experiment.store.Replay;
 import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.results.Nights;
-import dev.labrys.harness.results.Part;
-import dev.labrys.harness.results.Results;
 import dev.labrys.harness.results.RunIndex;
 import dev.labrys.harness.suite.Suite;
-import dev.labrys.harness.suite.SuiteRun;
-import dev.labrys.history.Seed;
-import dev.labrys.history.record.Guarantee;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.ScopeType;
 
 /// `labrys suite`: runs a test matrix and compares the results with earlier suite runs.

@@ -13,18 +13,15 @@ import dev.labrys.harness.cli.terminal.ShardArgument;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.store.Replay;
-import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.results.Nights;
 import dev.labrys.harness.results.Part;
 import dev.labrys.harness.results.Results;
-import dev.labrys.harness.results.RunIndex;
 import dev.labrys.harness.suite.Suite;
 import dev.labrys.harness.suite.SuiteRun;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Guarantee;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +34,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.ScopeType;
 
 /// `labrys suite run`: runs a suite.
 @Command(

@@ -6,10 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.regex.Pattern;
 
 /// Replaces a file atomically, even if other processes write it at the same time.
 public final class AtomicFile {
   private static final String SUFFIX = ".half";
+  private static final Pattern TEMPORARY =
+      Pattern.compile(".+\\.\\d+-\\d+" + Pattern.quote(SUFFIX));
 
   private AtomicFile() {}
 
@@ -21,7 +24,7 @@ public final class AtomicFile {
 
   /// Returns whether `name` is that of a file whose write has not completed.
   public static boolean isTemporary(String name) {
-    return name.endsWith(SUFFIX);
+    return TEMPORARY.matcher(name).matches();
   }
 
   /// Writes `file`, replacing it if it exists.

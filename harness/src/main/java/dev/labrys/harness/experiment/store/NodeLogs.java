@@ -33,10 +33,11 @@ public final class NodeLogs {
 
   private NodeLogs() {}
 
-  /// Returns the lines of `file`, or an empty list if it does not exist.
+  /// Returns the lines of `file`, or an empty list if it does not exist. If it can't be read, the
+  /// last line says so, because a log must not cost a run its verdict.
   ///
   /// @param originNanos the value of the machine's monotonic clock at the start of the run
-  public static List<RunReport.LogLine> read(Path file, long originNanos) throws IOException {
+  public static List<RunReport.LogLine> read(Path file, long originNanos) {
     List<RunReport.LogLine> lines = new ArrayList<>();
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       return lines;
@@ -52,6 +53,9 @@ public final class NodeLogs {
         lastTimestamp = read.timeNanos();
         lines.add(read);
       }
+    } catch (IOException e) {
+      long nanos = lines.isEmpty() ? 0 : lines.getLast().timeNanos();
+      lines.add(parsePlainText("Labrys could not read this log: " + e, nanos));
     }
     return lines;
   }

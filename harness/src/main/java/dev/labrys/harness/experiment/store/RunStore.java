@@ -57,7 +57,8 @@ public final class RunStore {
   }
 
   /// Deletes the folders in `parent` whose runner was killed before it had written its marker. They
-  /// are not [listed][#list], because nothing identifies them as runs.
+  /// are not [listed][#list], because nothing identifies them as runs. Also deletes the files that
+  /// a killed runner was writing there, such as a new index.
   public static void deleteUnstarted(Path parent, Instant now) throws IOException {
     if (!Files.isDirectory(parent)) {
       return;
@@ -76,10 +77,13 @@ public final class RunStore {
 
   private static boolean isUnstarted(RunFolder folder, Instant now) throws IOException {
     Path path = folder.path();
-    return folder.hasGeneratedName()
-        && Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
-        && !Files.getLastModifiedTime(path).toInstant().plus(STARTUP_GRACE).isAfter(now)
-        && FileTrees.names(path).stream().allMatch(AtomicFile::isTemporary);
+    boolean isIncomplete =
+        Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+            ? folder.hasGeneratedName()
+                && FileTrees.names(path).stream().allMatch(AtomicFile::isTemporary)
+            : AtomicFile.isTemporary(folder.name());
+    return isIncomplete
+        && !Files.getLastModifiedTime(path).toInstant().plus(STARTUP_GRACE).isAfter(now);
   }
 
   private static long startMillis(RunFolder run) {

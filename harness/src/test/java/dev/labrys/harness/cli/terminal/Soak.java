@@ -5,6 +5,7 @@ import dev.labrys.harness.cli.AbandonedRun;
 import dev.labrys.harness.cli.Labrys;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.experiment.store.RunStore;
+import dev.labrys.harness.results.RunIndex;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.FaultKind;
 import java.io.IOException;
@@ -110,6 +111,8 @@ public final class Soak {
     inspection.requireNone();
     RunStore.deleteUnstarted(machine.resolve("runs"), Instant.now().plus(RunStore.STARTUP_GRACE));
     RunStore.prune(RunStore.list(machine.resolve("runs")), 0);
+    // The index of all runs is meant to outlast them.
+    Files.deleteIfExists(machine.resolve("runs").resolve(RunIndex.PAGE));
     inspection.requireNoFiles();
     counts.merge(end, 1, Integer::sum);
     if (hasInjectedFault) {

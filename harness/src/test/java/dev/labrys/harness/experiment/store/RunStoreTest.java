@@ -64,13 +64,15 @@ final class RunStoreTest {
     Files.createFile(partial.resolve("running.json.1-1.half"));
     Path unrelated = Files.createDirectory(folder.resolve("notes"));
     Path marker = Files.createFile(RunFolder.create(folder, "started", start).mark());
+    Path index = Files.createFile(folder.resolve("index.html.1-1.half"));
+    Path similar = Files.createFile(folder.resolve("notes.half"));
 
     RunStore.deleteUnstarted(folder, start);
-    assertThat(List.of(empty, partial)).allMatch(Files::exists);
+    assertThat(List.of(empty, partial, index)).allMatch(Files::exists);
 
     RunStore.deleteUnstarted(folder, Instant.now().plus(RunStore.STARTUP_GRACE));
-    assertThat(List.of(empty, partial)).noneMatch(Files::exists);
-    assertThat(List.of(unrelated, marker)).allMatch(Files::exists);
+    assertThat(List.of(empty, partial, index)).noneMatch(Files::exists);
+    assertThat(List.of(unrelated, similar, marker)).allMatch(Files::exists);
   }
 
   @Test

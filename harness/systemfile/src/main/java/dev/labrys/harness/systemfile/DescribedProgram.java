@@ -65,11 +65,10 @@ final class DescribedProgram
         Program.Portable,
         Program.Diagnostics,
         Closeable {
-  private static final Duration STATUS_TIMEOUT = Duration.ofMillis(200);
   private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration PREFIX_TIMEOUT = Duration.ofSeconds(15);
 
-  /// The timeout of status requests with TLS, which may include a handshake.
+  /// The minimum timeout of status requests with TLS, which may include a handshake.
   private static final Duration TLS_STATUS_TIMEOUT = Duration.ofMillis(600);
 
   private static final String ADMIN_PORT = "admin";
@@ -299,14 +298,15 @@ final class DescribedProgram
   /// Returns the status of a node, or empty if the system does not report one or the node's gateway
   /// has not started yet.
   @Override
-  public Optional<NodeStatus> status(NodeId node, Function<String, Address> ports) {
+  public Optional<NodeStatus> status(
+      NodeId node, Function<String, Address> ports, Duration timeout) {
     if (file.client().isPresent()) {
       return clients().status(ports.apply(CLIENT_PORT), system);
     }
     try {
-      Duration timeout =
-          system.credentials().tls().isPresent() ? TLS_STATUS_TIMEOUT : STATUS_TIMEOUT;
-      String reply = send(node, ports, "status", timeout);
+      boolean isTooShort =
+          system.credentials().tls().isPresent() && timeout.compareTo(TLS_STATUS_TIMEOUT) < 0;
+      String reply = send(node, ports, "status", isTooShort ? TLS_STATUS_TIMEOUT : timeout);
       Optional<NodeStatus> status = LineStatus.parse(reply);
       if (status.isEmpty()) {
         throw new MalformedReplyException(
@@ -374,7 +374,7 @@ final class DescribedProgram
   public void transfer(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId target)
       throws IOException {
     // The ID of a node changes when it rejoins.
-    Optional<NodeStatus> _ = status(target, port -> ports.apply(target, port));
+    Optional<NodeStatus> _ = status(target, port -> ports.apply(target, port), STATUS_TIMEOUT);
     sendToLeader(nodes, ports, "transfer " + reported(target, "id").orElse(target.name()));
   }
 
@@ -453,7 +453,7 @@ final class DescribedProgram
       throws IOException {
     TreeMap<Long, NodeId> leaders = new TreeMap<>();
     for (NodeId node : nodes) {
-      status(node, port -> ports.apply(node, port))
+      status(node, port -> ports.apply(node, port), STATUS_TIMEOUT)
           .filter(NodeStatus::isLeader)
           .ifPresent(status -> leaders.put(status.term(), node));
     }

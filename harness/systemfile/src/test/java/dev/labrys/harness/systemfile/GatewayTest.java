@@ -108,14 +108,15 @@ final class GatewayTest {
         workspace.program(Systems.named(file.toString()), SystemSettings.of(Deployment.PROCESSES));
 
     try (Closeable _ = (Closeable) program) {
-      Optional<NodeStatus> early = program.status(N1, _ -> own);
+      Optional<NodeStatus> early = program.status(N1, _ -> own, Program.STATUS_TIMEOUT);
       program.client(new TreeMap<>(Map.of(N1, proxy)), Client.Routing.LEADER).close();
 
       assertThat(early).isEmpty();
       Optional<NodeStatus> leading = Optional.of(new NodeStatus(true, 5, -1));
       assertThat(
               Await.until(
-                  Duration.ofSeconds(30), () -> program.status(N1, _ -> own).equals(leading)))
+                  Duration.ofSeconds(30),
+                  () -> program.status(N1, _ -> own, Program.STATUS_TIMEOUT).equals(leading)))
           .isTrue();
     }
   }

@@ -150,7 +150,8 @@ final class WorkspaceTest {
     try (Workspace workspace = new Workspace()) {
       Program program = workspace.program(system, withTerm(7));
 
-      assertThat(program.status(node, _ -> address).orElseThrow().term()).isEqualTo(7);
+      assertThat(program.status(node, _ -> address, Program.STATUS_TIMEOUT).orElseThrow().term())
+          .isEqualTo(7);
       assertThatThrownBy(
               () -> program.client(new TreeMap<>(Map.of(node, address)), Client.Routing.LEADER))
           .hasMessage("a client of {n1=127.0.0.1:9} with term=7");

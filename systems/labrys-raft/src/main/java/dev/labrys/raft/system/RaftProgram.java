@@ -56,7 +56,6 @@ public record RaftProgram(
         Program.SelfInjection,
         Program.ShiftableClock {
 
-  private static final Duration STATUS_TIMEOUT = Duration.ofMillis(200);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   public RaftProgram {
@@ -228,7 +227,9 @@ public record RaftProgram(
 
   @Override
   public OptionalLong clockMillis(Function<String, Address> ports) {
-    return status(ports).map(reply -> LineStatus.fields(reply).get("clock")).stream()
+    return status(ports, STATUS_TIMEOUT)
+        .map(reply -> LineStatus.fields(reply).get("clock"))
+        .stream()
         .mapToLong(Long::parseLong)
         .findFirst();
   }
@@ -251,7 +252,7 @@ public record RaftProgram(
       List<NodeId> nodes, BiFunction<NodeId, String, Address> ports) throws IOException {
     TreeMap<Long, NodeId> leaders = new TreeMap<>();
     for (NodeId node : nodes) {
-      status(node, port -> ports.apply(node, port))
+      status(node, port -> ports.apply(node, port), STATUS_TIMEOUT)
           .filter(NodeStatus::isLeader)
           .ifPresent(status -> leaders.put(status.term(), node));
     }
@@ -262,14 +263,15 @@ public record RaftProgram(
   }
 
   @Override
-  public Optional<NodeStatus> status(NodeId node, Function<String, Address> ports) {
-    return status(ports).flatMap(LineStatus::parse);
+  public Optional<NodeStatus> status(
+      NodeId node, Function<String, Address> ports, Duration timeout) {
+    return status(ports, timeout).flatMap(LineStatus::parse);
   }
 
-  /// Returns the reply to `status`, or empty if the node does not respond promptly.
-  private Optional<String> status(Function<String, Address> ports) {
+  /// Returns the reply to `status`, or empty if the node does not respond in time.
+  private Optional<String> status(Function<String, Address> ports, Duration timeout) {
     try {
-      return Optional.of(send(ports, "status", STATUS_TIMEOUT));
+      return Optional.of(send(ports, "status", timeout));
     } catch (IOException _) {
       return Optional.empty();
     }

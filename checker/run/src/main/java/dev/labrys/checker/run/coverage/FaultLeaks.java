@@ -109,8 +109,7 @@ final class FaultLeaks {
     if (!cut.has(FaultEffect.CUTS_LINKS) || nodes.size() == 1 || mayHaveSoleVoter(cut)) {
       return Optional.empty();
     }
-    List<String> isolated = nodes.stream().filter(node -> isIsolated(node, cut)).toList();
-
+    List<String> isolated = nodes.stream().filter(node -> lacksQuorum(node, cut)).toList();
     Optional<String> leak =
         isolated.stream()
             .filter(node -> commitsNewEntries(node, cut) || keptServing(node, cut))
@@ -121,7 +120,7 @@ final class FaultLeaks {
     return leak.map(node ->
         anomaly(
             "an isolated node kept committing",
-            "%s kept committing new entries after it was isolated at %s: either its traffic bypasses the links that were cut (try 'addresses: ip' in the system file), or it commits without a quorum"
+            "%s kept committing new entries after it was cut off from a majority at %s: either its traffic bypasses the links that were cut (try 'addresses: ip' in the system file), or it commits without a quorum"
                 .formatted(node, Timed.seconds(cut.activeNanos()))));
   }
 
@@ -156,11 +155,22 @@ final class FaultLeaks {
             fault.has(FaultEffect.CHANGES_MEMBERSHIP) && fault.overlaps(0, cut.healingNanos()));
   }
 
-  private boolean isIsolated(String node, RecordedFault cut) {
-    return record.setup().nodes().stream()
-        .filter(other -> !other.equals(node))
-        .flatMap(other -> Stream.of(node + ">" + other, other + ">" + node))
-        .allMatch(cut.fault().links()::contains);
+  /// Returns whether `cut` leaves `node` alone, or in a part with fewer than half of the nodes.
+  /// Exactly half may be a flexible quorum.
+  private boolean lacksQuorum(String node, RecordedFault cut) {
+    List<String> part = new ArrayList<>(List.of(node));
+    for (int next = 0; next < part.size(); next++) {
+      String member = part.get(next);
+      for (String other : nodes) {
+        if (!part.contains(other)
+            && !cut.fault()
+                .links()
+                .containsAll(List.of(member + ">" + other, other + ">" + member))) {
+          part.add(other);
+        }
+      }
+    }
+    return part.size() == 1 || 2 * part.size() < nodes.size();
   }
 
   /// Returns whether the commit index of `node` has passed a write that began during the cut.

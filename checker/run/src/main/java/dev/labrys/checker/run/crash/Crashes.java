@@ -164,7 +164,7 @@ public final class Crashes {
 
   private boolean isRequestedShutdown(Timed<Entry.Exited> exited) {
     if (exited.entry().exit().wasStopping()) {
-      return !isUnmistakable(exited.entry().exit());
+      return !hasSignOfCrash(exited.entry().exit());
     }
     return isCleanShutdown(exited.entry().exit())
         && events.faults().stream()
@@ -184,11 +184,18 @@ public final class Crashes {
         && !CrashPatterns.isPortTaken(exit.output());
   }
 
-  /// Returns whether an exit has a crash message or a fatal signal, and not just the code of an
-  /// error.
+  /// Returns whether an exit is a crash with a crash message or a fatal signal, and not just the
+  /// code of an error.
   public static boolean isUnmistakable(UnexpectedExit exit) {
-    return isCrash(exit)
-        && (CrashPatterns.isCrash(exit.output()) || SIGNALS.containsKey(exit.code().orElse(0)));
+    return isCrash(exit) && hasSignOfCrash(exit);
+  }
+
+  /// Returns whether a node has ended itself with a crash message or a fatal signal, whatever else
+  /// it has logged.
+  private static boolean hasSignOfCrash(UnexpectedExit exit) {
+    int code = exit.code().orElse(0);
+    return !EXTERNAL_SIGNALS.contains(code)
+        && (CrashPatterns.isCrash(exit.output()) || SIGNALS.containsKey(code));
   }
 
   private static boolean isCleanShutdown(UnexpectedExit exit) {
@@ -208,7 +215,7 @@ public final class Crashes {
     if (exit.isMemoryKill()) {
       cause = " while the kernel was killing processes for lack of memory";
     } else if (isResourceExhaustion) {
-      cause = " because it ran out of a resource";
+      cause = " after it reported a lack of resources";
     }
     String evidence =
         "%s after the start, %s %s %s%s; its last output: %s"

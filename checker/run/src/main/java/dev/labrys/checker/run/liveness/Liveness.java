@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Checks the rule of liveness: while a majority is healthy and connected and the other nodes are
 /// silent, the cluster must meet its obligations within the recovery bound.
@@ -105,7 +106,7 @@ public final class Liveness {
   private List<CheckResult> check() {
     List<Window> windows = health.judgedWindows();
     windows.forEach(this::judge);
-    checkStarts().ifPresent(result -> violations.put("restart", result));
+    checkStarts();
     Optional<Window> last = health.windowUntil(events.loadEndNanos());
     if (events.start(Entry.Phase.QUIET).isEmpty()) {
       undecide(
@@ -282,7 +283,7 @@ public final class Liveness {
 
   /// Checks that each restarted node became ready within its start timeout. This is required only
   /// with a healthy majority, because some servers are not ready until they reach one.
-  private Optional<CheckResult> checkStarts() {
+  private void checkStarts() {
     for (Timed<Entry.StartTimedOut> timeout : events.all(Entry.StartTimedOut.class)) {
       String node = timeout.entry().node();
       long fromNanos = timeout.entry().fromNanos();
@@ -294,24 +295,28 @@ public final class Liveness {
                       && fault.healingNanos() > (fromNanos + timeout.nanos()) / 2);
       if (!hasOtherFault
           && health.windowUntil(timeout.nanos()).isPresent()
-          && !stalls.wasOverloaded(fromNanos, timeout.nanos())
           && new Excuses(events).forCrash(node, fromNanos, timeout.nanos()).isEmpty()) {
         String evidence =
             "%s was restarted at %s, and was not ready %s later, although a majority was healthy"
                 .formatted(
                     node, Timed.seconds(fromNanos), Timed.seconds(timeout.nanos() - fromNanos));
-        return Optional.of(
-            new CheckResult.Violated(
-                CHECKER,
-                new Violation(
-                    "restart",
-                    Violation.Kind.FAILED_RESTART,
-                    List.of(node),
-                    timeout.nanos(),
-                    evidence)));
+        if (!stalls.wasOverloaded(fromNanos, timeout.nanos())) {
+          Violation.Kind kind = Violation.Kind.FAILED_RESTART;
+          violations.putIfAbsent(
+              "restart",
+              new CheckResult.Violated(
+                  CHECKER,
+                  new Violation("restart", kind, List.of(node), timeout.nanos(), evidence)));
+        } else if (stalls.leaveBound(fromNanos, timeout.nanos())) {
+          // The node lacked its whole timeout, but other runs must not make up for this one.
+          undecided.add(
+              CheckResult.StatusOnly.anomaly(
+                  CHECKER,
+                  "possible failed restart",
+                  evidence + ", but " + stalls.explain(fromNanos, timeout.nanos())));
+        }
       }
     }
-    return Optional.empty();
   }
 
   private CheckResult met(List<Window> windows) {
@@ -336,17 +341,22 @@ public final class Liveness {
           "no period with a healthy majority lasted for the bound of %s, so only the final recovery was tested"
               .formatted(Timed.seconds(boundNanos)));
     }
-    long degradedNanos =
-        windows.stream().filter(window -> !window.isWhole()).mapToLong(Window::nanos).sum();
+    long degradedNanos = calmNanos(windows.stream().filter(window -> !window.isWhole()));
     return new CheckResult.StatusOnly(
         CHECKER,
         Status.VALID,
         "judged %s of %s, %s with a minority away; the bound is %s"
             .formatted(
-                Timed.seconds(windows.stream().mapToLong(Window::nanos).sum()),
+                Timed.seconds(calmNanos(windows.stream())),
                 Timed.seconds(events.loadEndNanos()),
                 degradedNanos == 0 ? "none of it" : Timed.seconds(degradedNanos) + " of it",
                 Timed.seconds(boundNanos)));
+  }
+
+  private long calmNanos(Stream<Window> windows) {
+    return windows
+        .mapToLong(window -> stalls.calmNanos(window.fromNanos(), window.toNanos()))
+        .sum();
   }
 
   private void undecide(Status status, String cause, String reason) {

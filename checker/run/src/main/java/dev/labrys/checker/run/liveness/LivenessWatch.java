@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Follows the current [Window] of a run, so that the run can retry what is failing, and keep the
@@ -124,6 +125,14 @@ public final class LivenessWatch {
                 .failedRequest(debt.obligation)
                 .ifPresent(request -> failing.put(debt.obligation, request)));
     return failing;
+  }
+
+  /// Returns the nodes that have not been seen to advance since before `nanos`.
+  public Set<String> lagging(long nanos) {
+    return debts(nanos)
+        .filter(debt -> debt.obligation.kind() == Obligation.Kind.CATCH_UP)
+        .map(debt -> debt.obligation.node())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /// Returns the open debts that are initial or began by `beforeNanos`. The latter are omitted

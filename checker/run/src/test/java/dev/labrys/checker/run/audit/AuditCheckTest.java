@@ -62,6 +62,21 @@ final class AuditCheckTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"2, VALID", "3, INCONCLUSIVE"})
+  void onlyAMinorityMayLackAStateMachine(int witnesses, Status status) {
+    run.phase(Entry.Phase.FINAL_READS);
+    run.audited(AuditStep.CLUSTER, "", 0, 1, 0);
+    run.phase(Entry.Phase.REPLICA_AUDIT);
+    RunScript.NODES.stream().limit(witnesses).map(Entry.ReplicaAbsent::new).forEach(run::record);
+    RunScript.NODES.stream()
+        .skip(witnesses)
+        .forEach(node -> run.audited(AuditStep.PROBE, node, 0, 1, 0));
+    run.record(new Entry.AuditEnded());
+
+    assertThat(verdict()).isEqualTo(status);
+  }
+
+  @ParameterizedTest
   @CsvSource({"n2, INVALID", "n1, INCONCLUSIVE"})
   void nodeThatStaysDownExcusesOnlyItself(String stopped, Status status) {
     run.phase(Entry.Phase.QUIET);

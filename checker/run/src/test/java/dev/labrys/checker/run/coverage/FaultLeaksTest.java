@@ -39,13 +39,46 @@ final class FaultLeaksTest {
             .filter(link -> link.contains(targets))
             .toList();
     run.inject(new FaultDescription("fault", "fault", List.of(targets), links, Set.of(effect), 0));
+
+    assertThat(leaksIfN1Serves(run)).isEqualTo(isLeak);
+  }
+
+  /// @param spared a link between the two sides that is not cut
+  @ParameterizedTest
+  @CsvSource({
+    "n1 n2, none, false, true",
+    "n1 n2 n3, none, false, false",
+    "n1 n2, n3>n2, false, false",
+    "n1 n2, none, true, false"
+  })
+  void aMinorityOfSeveralNodesMustNotAcknowledgeWrites(
+      String side, String spared, boolean hasGateways, boolean isLeak) {
+    RunScript run = new RunScript();
+    if (hasGateways) {
+      run.record(new Entry.GatewaysUsed());
+    }
+    List<String> links =
+        RunScript.NODES.stream()
+            .flatMap(from ->
+                RunScript.NODES.stream()
+                    .filter(to -> side.contains(from) != side.contains(to))
+                    .map(to -> from + ">" + to))
+            .filter(link -> !link.equals(spared))
+            .toList();
+    run.inject(
+        new FaultDescription(
+            "split", "split", RunScript.NODES, links, Set.of(FaultEffect.CUTS_LINKS), 0));
+
+    assertThat(leaksIfN1Serves(run)).isEqualTo(isLeak);
+  }
+
+  private static boolean leaksIfN1Serves(RunScript run) {
     for (int write = 0; write < 10; write++) {
       run.after(0.1).beginWrite(1);
       run.clients()
           .complete(
               1, Outcome.ok(Value.nil()), new Value.MapOf(Map.of(RunHistory.NODE, Value.of("n1"))));
     }
-
-    assertThat(new FaultLeaks(run.recorder().toRecord()).find().isPresent()).isEqualTo(isLeak);
+    return new FaultLeaks(run.recorder().toRecord()).find().isPresent();
   }
 }

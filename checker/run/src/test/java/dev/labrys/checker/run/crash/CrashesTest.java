@@ -267,10 +267,17 @@ final class CrashesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"panic: close of closed channel, 1", "shutting down, 0"})
-  void aShutdownMayFailButNotCrash(String output, int crashes) {
+  @CsvSource({
+    "2, panic: close of closed channel, 1",
+    "2, shutting down, 0",
+    "2, read: resource temporarily unavailable, 0",
+    "139, read: resource temporarily unavailable, 1",
+    "139, bind: address already in use, 1",
+    "137, FATAL is one of the log levels, 0"
+  })
+  void aShutdownMayFailButNotCrash(int code, String output, int crashes) {
     run.record(
-        new Entry.Exited("n1", new UnexpectedExit(OptionalInt.of(2), false, output, 1, true)));
+        new Entry.Exited("n1", new UnexpectedExit(OptionalInt.of(code), false, output, 1, true)));
 
     assertThat(verdicts()).hasSize(crashes);
   }

@@ -51,6 +51,14 @@ final class LivenessTest {
   }
 
   @Test
+  void doesNotCountStallsAsJudged() {
+    run.stall(2, 3);
+    until(14, this::serve);
+
+    assertThat(verdict(Status.VALID)).startsWith("judged 11.00 s of 14.00 s");
+  }
+
+  @Test
   void doesNotCallARunWithoutALongWindowValid() {
     assertThat(result().label()).isEqualTo("unchecked");
   }
@@ -294,6 +302,45 @@ final class LivenessTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"9, INVALID", "3, VALID"})
+  void aTransferThatIsRefusedDoesNotExcuseItself(int acceptedSecond, Status expected) {
+    FaultDescription transfer =
+        new FaultDescription(
+            "transfer",
+            "transfer",
+            List.of("n2"),
+            List.of(),
+            Set.of(FaultEffect.TRANSFERS_LEADERSHIP),
+            0);
+    until(
+        9,
+        () -> {
+          serve();
+          Optional<String> error =
+              Optional.of("busy").filter(_ -> run.nanos() < acceptedSecond * RunScript.SECOND);
+          error.ifPresent(reason -> run.change(run.begin(transfer), FaultPhase.MISSED, reason));
+          run.record(
+              new Entry.AdminRequest(
+                  Entry.AdminOperation.LEADERSHIP_TRANSFER, List.of("n2"), run.nanos(), error));
+        });
+
+    verdict(expected);
+  }
+
+  @Test
+  void aCompareAndSetThatDoesNotMatchIsNoWrite() {
+    until(
+        9,
+        () -> {
+          request("read", "n1", 0, Outcome.ok(Value.nil()), Map.of());
+          request("write", "n1", 0, Outcome.failed(), Map.of());
+          request("cas", "n1", 0, Outcome.ok(Value.of(false)), Map.of());
+        });
+
+    assertThat(verdict(Status.INVALID)).contains("no write succeeded");
+  }
+
+  @ParameterizedTest
   @CsvSource({"1000, 1", "100, 0"})
   void remarksOnGrowthUnlessItLevelsOff(long limit, int remarks) {
     until(
@@ -312,7 +359,7 @@ final class LivenessTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 0, INVALID", "1, 9, VACUOUS", "3, 0, VACUOUS"})
+  @CsvSource({"1, 0, INVALID", "1, 9, INCONCLUSIVE", "1, 27, VACUOUS", "3, 0, VACUOUS"})
   void aRestartMustEndUnlessTheHostStallsOrThereIsNoMajority(
       int nodes, int stallSeconds, Status expected) {
     RunScript.NODES.reversed().stream()
