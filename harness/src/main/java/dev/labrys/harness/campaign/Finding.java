@@ -145,10 +145,17 @@ public record Finding(
     return saved.map(Saved::directories).orElse(List.of());
   }
 
-  Finding acceptedBy(KnownFinding entry) {
+  /// Returns a copy that is known if an entry has its ID, or names it as its present entry does.
+  Finding judgedBy(List<KnownFinding> known) {
+    List<String> names = List.of(id, labels.known().map(KnownFinding::finding).orElse(id));
+    Optional<KnownFinding> entry =
+        known.stream()
+            .filter(each -> names.contains(each.finding()))
+            .filter(each -> violation.place().contains(each.at()) && each.appliesIn(circumstances))
+            .findFirst();
     return new Finding(
         id,
-        new Labels(Optional.of(entry), labels.reports(), labels.cause(), labels.fileSystem()),
+        new Labels(entry, labels.reports(), labels.cause(), labels.fileSystem()),
         violation,
         runs,
         firstRun,

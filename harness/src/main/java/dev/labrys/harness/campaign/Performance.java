@@ -8,18 +8,20 @@ import dev.labrys.history.record.RunRecord;
 ///
 /// @param rate the requested rate, which must be the same in nights that are compared
 /// @param clients the number of clients, which must be the same too
-/// @param recoveryNanos the sum of each run's slowest recovery from a fault
+/// @param recoveredRuns the number of runs in which a recovery from a fault was measured
+/// @param recoveryNanos the sum of the slowest recovery of each of those runs
 /// @param latencyNanos the sum of each run's median latency
 /// @param successes the number of operations that succeeded in `loadNanos`
 public record Performance(
     long runs,
     double rate,
     int clients,
+    long recoveredRuns,
     long recoveryNanos,
     long latencyNanos,
     long successes,
     long loadNanos) {
-  public static final Performance NONE = new Performance(0, 0, 0, 0, 0, 0, 0);
+  public static final Performance NONE = new Performance(0, 0, 0, 0, 0, 0, 0, 0);
 
   /// Measures a run. One on an overloaded host is left out, because it says little about the
   /// system.
@@ -37,6 +39,7 @@ public record Performance(
             1,
             load.rate(),
             load.clients(),
+            recoveryNanos > 0 ? 1 : 0,
             recoveryNanos,
             latencies[latencies.length / 2],
             latencies.length,
@@ -48,6 +51,7 @@ public record Performance(
         runs + other.runs,
         Math.max(rate, other.rate),
         Math.max(clients, other.clients),
+        recoveredRuns + other.recoveredRuns,
         recoveryNanos + other.recoveryNanos,
         latencyNanos + other.latencyNanos,
         successes + other.successes,

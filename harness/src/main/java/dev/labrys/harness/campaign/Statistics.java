@@ -6,7 +6,6 @@ import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.checker.run.liveness.Health;
 import dev.labrys.checker.run.liveness.Trend;
-import dev.labrys.checker.run.liveness.Window;
 import dev.labrys.harness.experiment.RunReporter;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.Experiment;
@@ -54,7 +53,7 @@ public record Statistics(
           List.of(),
           Performance.NONE);
 
-  static Statistics of(Experiment experiment, RunResult result) {
+  static Statistics of(RunId run, Experiment experiment, RunResult result) {
     RunEvents events = result.record().events();
     boolean isValid = result.conclusion().status() == Status.VALID;
     boolean isPartlyAudited =
@@ -78,9 +77,10 @@ public record Statistics(
         result.coverage(),
         CrashPointCoverage.of(events),
         isValid ? events.loadEndNanos() : 0,
-        isValid ? new Health(events).judgedWindows().stream().mapToLong(Window::nanos).sum() : 0,
+        isValid ? new Health(events).judgedNanos(_ -> true) : 0,
         Trend.of(result.record()),
-        isValid
+        // A probe has the load of an earlier finding, and not that of its combination.
+        isValid && !run.isProbe()
             ? Performance.of(experiment.load(), result.record(), recoveryNanos)
             : Performance.NONE);
   }

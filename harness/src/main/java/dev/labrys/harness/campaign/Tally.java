@@ -99,7 +99,7 @@ public record Tally(
             result.evidence(experiment),
             findings,
             undecided,
-            Statistics.of(experiment, result));
+            Statistics.of(run, experiment, result));
     return result
         .adapterFailure()
         .map(failure -> tally.withProblem(run + ": " + failure))
@@ -170,19 +170,10 @@ public record Tally(
         statistics);
   }
 
-  /// Returns these results as they would have been, had `known` accepted their findings by ID.
+  /// Returns these results as they would have been with the list `known`, which may have gained IDs
+  /// and lost any entry.
   public Tally accepting(List<KnownFinding> known) {
-    List<Finding> accepted =
-        findings.stream()
-            .map(finding ->
-                known.stream()
-                    .filter(entry ->
-                        entry.finding().equals(finding.id())
-                            && entry.appliesIn(finding.circumstances()))
-                    .findFirst()
-                    .map(finding::acceptedBy)
-                    .orElse(finding))
-            .toList();
+    List<Finding> accepted = findings.stream().map(finding -> finding.judgedBy(known)).toList();
     RunOutcome failed = RunOutcome.of(Status.INVALID, accepted);
     return new Tally(
         counts.stream()

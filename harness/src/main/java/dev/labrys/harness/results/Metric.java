@@ -48,7 +48,7 @@ enum Metric {
 
   private double value(Performance sum) {
     return switch (this) {
-      case RECOVERY -> sum.recoveryNanos() / 1e9 / sum.runs();
+      case RECOVERY -> sum.recoveryNanos() / 1e9 / Math.max(1, sum.recoveredRuns());
       case THROUGHPUT -> sum.successes() * 1e9 / sum.loadNanos();
       case LATENCY -> sum.latencyNanos() / 1e6 / sum.runs();
     };

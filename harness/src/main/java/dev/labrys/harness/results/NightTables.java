@@ -222,14 +222,15 @@ record NightTables(Nights.Stored tonight, Nights earlier) {
     return new Table(
         "nights",
         "Recent nights",
-        "The numbers leave out canaries and expected violations.",
+        "The numbers leave out canaries and expected violations. A recovery is measured until a"
+            + " write succeeds, or the next fault begins.",
         List.of(
             "Night",
             "Verdict",
             "Findings",
             "Runs",
             "Operations",
-            "Failovers",
+            "Failovers seen",
             "Slowest recovery",
             "Tested"),
         rows);

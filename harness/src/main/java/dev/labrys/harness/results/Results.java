@@ -112,7 +112,7 @@ public record Results(
     return tests().stream().map(Part::tally).reduce(Tally.EMPTY, Tally::plus);
   }
 
-  /// Returns these results as they would have been, had `known` accepted their findings by ID.
+  /// Returns these results as they would have been with another list of known findings.
   public Results accepting(List<KnownFinding> known) {
     return new Results(
         labrysSummary,

@@ -85,7 +85,7 @@ public record Scope(
         ? Optional.empty()
         : TemplateCode.findBeside(file)
             .map(name ->
-                "%s still has the template's placeholder, so this tests the placeholder and not your Raft"
+                "%s still has the template's placeholder; if your system runs it, this tests the placeholder and not your Raft"
                     .formatted(name));
   }
 

@@ -230,7 +230,7 @@ final class SummaryTest {
   }
 
   private static Tally withLatency(long millis) {
-    Performance speed = new Performance(1, 100, 5, 0, millis * 1_000_000, 100, 1_000_000_000);
+    Performance speed = new Performance(1, 100, 5, 0, 0, millis * 1_000_000, 100, 1_000_000_000);
     return Tallies.of(Status.VALID, "1")
         .plus(
             new Tally(

@@ -156,8 +156,10 @@ public final class RunText {
         .map(slowest ->
             slowest.nanos() == RunReport.NEVER
                 ? "after one fault, no write succeeded again"
-                : "the slowest took "
-                    + (slowest.isCutShort() ? "at least " : "")
+                // The cluster may have recovered some time before a client next wrote.
+                : (slowest.isCutShort()
+                        ? "after one fault, no write succeeded for "
+                        : "the slowest took at most ")
                     + Seconds.format(slowest.nanos(), 2))
         .ifPresent(parts::add);
     parts.add(

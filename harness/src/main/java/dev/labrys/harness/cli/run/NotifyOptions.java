@@ -3,6 +3,7 @@ package dev.labrys.harness.cli.run;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.spec.JsonFiles;
+import dev.labrys.harness.report.Markdown;
 import dev.labrys.harness.report.SummaryText;
 import dev.labrys.harness.results.Nights;
 import dev.labrys.harness.results.Results;
@@ -57,7 +58,10 @@ final class NotifyOptions {
         || (command == null && url.isEmpty())) {
       return;
     }
-    if (earlier.differFrom(results)
+    // A resumed night has reported its interruption, which is no longer true.
+    boolean wasReported = folder.path().resolve(RECEIPT).toFile().delete();
+    if (wasReported
+        || earlier.differFrom(results)
         || !Files.exists(earlier.all().getLast().folder().path().resolve(RECEIPT))) {
       SummaryText text =
           new SummaryText(
@@ -67,7 +71,7 @@ final class NotifyOptions {
         run(command, text, folder, terminal).ifPresent(problems::add);
       }
       if (!url.isEmpty()) {
-        post(url, text.message() + "\nReport: " + location(folder, terminal))
+        post(url, Markdown.withoutLinks(text.message()) + "\nReport: " + location(folder, terminal))
             .ifPresent(problem -> problems.add(WEBHOOK + ": " + problem));
       }
       problems.forEach(problem -> terminal.warn("labrys: cannot notify: %s%n".formatted(problem)));
@@ -121,7 +125,7 @@ final class NotifyOptions {
 
   /// Returns why the message was not accepted, if it was not.
   private static Optional<String> post(String url, String message) {
-    // Text from a node must not become a link or a mention.
+    // Slack writes its links and mentions in angle brackets.
     String escaped = message.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     HttpClient client = HttpClient.newHttpClient();
     try {

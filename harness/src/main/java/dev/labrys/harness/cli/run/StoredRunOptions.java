@@ -53,7 +53,8 @@ final class StoredRunOptions {
       names = "--trust",
       description =
           "Trust a run or a test from someone else. Its system file, image and settings can"
-              + " execute code. The runs that you have made on this machine are always trusted.")
+              + " execute code. Your own runs on this machine are trusted, unless they were"
+              + " edited, moved or merged.")
   private boolean trust;
 
   @Option(

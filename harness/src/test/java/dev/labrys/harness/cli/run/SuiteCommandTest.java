@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
+import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.suite.Suite;
+import java.util.Optional;
 import dev.labrys.harness.experiment.store.RunStore;
 import dev.labrys.harness.results.Results;
 import java.io.IOException;
@@ -83,6 +86,16 @@ final class SuiteCommandTest {
     assertThat(RunStore.list(lastNight().resolve("runs")))
         .flatExtracting(RunFolder::readOthers)
         .anyMatch(other -> !other.isShrunk());
+  }
+
+  @Test
+  void predictionDoesNotRelyOnAnEntryThatIsGone() throws IOException {
+    run(SUITE + "known: [apply-order]\n", "");
+    Results night = Results.read(lastNight().resolve(Results.FILE));
+    List<KnownFinding> known = Suite.read(folder.resolve("nightly.yaml"), Optional.empty()).known();
+
+    assertThat(night.accepting(known).total().found()).isEmpty();
+    assertThat(night.accepting(List.of()).total().found()).isNotEmpty();
   }
 
   @Test

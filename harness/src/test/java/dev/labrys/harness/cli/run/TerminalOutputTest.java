@@ -156,7 +156,7 @@ final class TerminalOutputTest {
                     types.getOrDefault("fail", 0L),
                     types.getOrDefault("info", 0L)),
             "%d kill; %d failovers".formatted(heals.size(), terms - 1));
-    assertThat(number("slowest took", out)).isCloseTo(recovery, within(0.01));
+    assertThat(number("slowest took at most", out)).isCloseTo(recovery, within(0.01));
     // An outage begins with the first write that fails, which follows the last success.
     assertThat(number("outage lasted", out)).isBetween(gap - 0.3, gap + 0.01);
   }

@@ -101,6 +101,15 @@ public final class Health {
         events.start(Entry.Phase.LOAD).orElse(0), events.loadEndNanos(), setup.recoveryNanos());
   }
 
+  /// Returns the total time of the suitable [#judgedWindows], without host stalls.
+  public long judgedNanos(Predicate<Window> isSuitable) {
+    HostStalls stalls = new HostStalls(events);
+    return judgedWindows().stream()
+        .filter(isSuitable)
+        .mapToLong(window -> stalls.calmNanos(window.fromNanos(), window.toNanos()))
+        .sum();
+  }
+
   /// Returns the window that was open just before `nanos`, up to that time.
   public Optional<Window> windowUntil(long nanos) {
     return Optional.ofNullable(changes.lower(nanos))

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Checks the rule of liveness: while a majority is healthy and connected and the other nodes are
 /// silent, the cluster must meet its obligations within the recovery bound.
@@ -341,22 +340,16 @@ public final class Liveness {
           "no period with a healthy majority lasted for the bound of %s, so only the final recovery was tested"
               .formatted(Timed.seconds(boundNanos)));
     }
-    long degradedNanos = calmNanos(windows.stream().filter(window -> !window.isWhole()));
+    long degradedNanos = health.judgedNanos(window -> !window.isWhole());
     return new CheckResult.StatusOnly(
         CHECKER,
         Status.VALID,
         "judged %s of %s, %s with a minority away; the bound is %s"
             .formatted(
-                Timed.seconds(calmNanos(windows.stream())),
+                Timed.seconds(health.judgedNanos(_ -> true)),
                 Timed.seconds(events.loadEndNanos()),
                 degradedNanos == 0 ? "none of it" : Timed.seconds(degradedNanos) + " of it",
                 Timed.seconds(boundNanos)));
-  }
-
-  private long calmNanos(Stream<Window> windows) {
-    return windows
-        .mapToLong(window -> stalls.calmNanos(window.fromNanos(), window.toNanos()))
-        .sum();
   }
 
   private void undecide(Status status, String cause, String reason) {

@@ -9,6 +9,7 @@ import dev.labrys.history.record.Timed;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,6 +28,8 @@ public record Trend(String subject, String remark) {
   private static final int PARTS = 4;
   private static final int SLOWDOWN = 10;
   private static final long MIN_SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private record Sample(long nanos, long amount) {}
 
   /// Returns at most one trend for each subject.
   public static List<Trend> of(RunRecord record) {
@@ -50,20 +53,23 @@ public record Trend(String subject, String remark) {
   /// later.
   private static Optional<Trend> growth(
       Resource resource, List<Timed<Entry.ResourcesUsed>> samples) {
-    List<Long> amounts =
+    List<Sample> series =
         samples.stream()
-            .flatMap(sample -> Stream.ofNullable(sample.entry().amounts().get(resource)))
+            .flatMap(sample ->
+                Stream.ofNullable(sample.entry().amounts().get(resource))
+                    .map(amount -> new Sample(sample.nanos(), amount)))
             .toList();
-    if (amounts.size() < MIN_SAMPLES) {
+    if (series.size() < MIN_SAMPLES) {
       return Optional.empty();
     }
-    long[] minima =
+    List<Sample> lowest =
         IntStream.range(0, PARTS)
-            .mapToLong(part ->
+            .mapToObj(part ->
                 Collections.min(
-                    amounts.subList(
-                        part * amounts.size() / PARTS, (part + 1) * amounts.size() / PARTS)))
-            .toArray();
+                    series.subList(part * series.size() / PARTS, (part + 1) * series.size() / PARTS),
+                    Comparator.comparingLong(Sample::amount)))
+            .toList();
+    long[] minima = lowest.stream().mapToLong(Sample::amount).toArray();
     long growth = minima[PARTS - 1] - minima[0];
     long noise = resource == Resource.DESCRIPTORS ? 50 : 16 << 20;
     if (growth < Math.max(noise, minima[0])
@@ -77,10 +83,10 @@ public record Trend(String subject, String remark) {
             "%s grew steadily from %s at %s to %s at %s"
                 .formatted(
                     samples.getFirst().entry().node(),
-                    resource.describe(amounts.getFirst()),
-                    Timed.seconds(samples.getFirst().nanos()),
-                    resource.describe(amounts.getLast()),
-                    Timed.seconds(samples.getLast().nanos()))));
+                    resource.describe(lowest.getFirst().amount()),
+                    Timed.seconds(lowest.getFirst().nanos()),
+                    resource.describe(lowest.getLast().amount()),
+                    Timed.seconds(lowest.getLast().nanos()))));
   }
 
   /// Compares the time before the first fault with the second half of the last window. Minima

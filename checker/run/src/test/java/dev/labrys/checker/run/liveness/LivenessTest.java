@@ -358,6 +358,20 @@ final class LivenessTest {
     assertThat(Trend.of(run.recorder().toRecord())).hasSize(remarks);
   }
 
+  @Test
+  void describesGrowthByItsMinima() {
+    until(
+        21,
+        () -> {
+          long second = run.nanos() / RunScript.SECOND;
+          Map<Resource, Long> used = Map.of(Resource.DESCRIPTORS, second == 1 ? 900 : 20 * second);
+          run.record(new Entry.ResourcesUsed("n1", 7, new TreeMap<>(used)));
+        });
+
+    assertThat(Trend.of(run.recorder().toRecord()).getFirst().remark())
+        .matches("n1 grew steadily from 40 .* at 2.00 s to 320 .* at 16.00 s");
+  }
+
   @ParameterizedTest
   @CsvSource({"1, 0, INVALID", "1, 9, INCONCLUSIVE", "1, 27, VACUOUS", "3, 0, VACUOUS"})
   void aRestartMustEndUnlessTheHostStallsOrThereIsNoMajority(
