@@ -254,6 +254,9 @@ public interface Cluster extends Extensible, AutoCloseable {
     /// Returns the log of `node`, which this cluster captures and trims while the node runs.
     NodeLog liveLog(NodeId node);
 
+    /// Returns whether the events that nodes write arrive in the folder of the run.
+    boolean receivesEvents();
+
     /// Sets the listener for each node that does not become ready, and the time that it had.
     void onStartTimeout(BiConsumer<NodeId, Duration> listener);
 

@@ -5,6 +5,8 @@ import java.util.List;
 
 /// The configuration of a node: its data folder, its ports, and the addresses of the other nodes.
 public interface NodeSetup {
+  /// The file of [#events] if Labrys can't read them.
+  Path NO_EVENTS = Path.of("/dev/null");
 
   /// Returns the ID of this node.
   NodeId node();
@@ -20,7 +22,7 @@ public interface NodeSetup {
 
   /// Returns the file to which the node may append its events, which disk faults do not affect.
   default Path events() {
-    return Path.of("/dev/null");
+    return NO_EVENTS;
   }
 
   /// Returns the folder of the [files of its launch][Launch#files], which disk faults do not

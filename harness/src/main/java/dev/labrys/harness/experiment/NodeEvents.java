@@ -2,7 +2,6 @@ package dev.labrys.harness.experiment;
 
 import dev.labrys.checker.run.raft.RaftCheck;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunRecorder;
@@ -78,10 +77,9 @@ final class NodeEvents implements Closeable {
     poller.execute(this::poll);
     poller.execute(this::poll);
     poller.close();
-    Experiment.ClusterPlan cluster = context.experiment().cluster();
-    if (areExpected && cluster.running().isEmpty()) {
-      recorder.record(
-          new Entry.ReportsDeclared("events", streams.silentNodes().size() < cluster.nodes()));
+    if (areExpected) {
+      int nodes = context.experiment().cluster().nodes();
+      recorder.record(new Entry.ReportsDeclared("events", streams.silentNodes().size() < nodes));
     }
     if (areExpected && !isOver && !streams.silentNodes().isEmpty()) {
       recorder.record(

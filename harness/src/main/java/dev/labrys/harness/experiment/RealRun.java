@@ -267,9 +267,9 @@ final class RealRun {
       recording = Optional.of(recorder);
       recordConfiguration(recorder, version);
       stopAtInvalidStatus(recorder);
+      boolean expectsEvents = expectsEvents(started, recorder);
       try (RealTimeline timeline = new RealTimeline(origin, bug::set);
-          NodeEvents _ =
-              new NodeEvents(context, folder, recorder, started.program().writesEvents());
+          NodeEvents _ = new NodeEvents(context, folder, recorder, expectsEvents);
           HostMonitor _ = new HostMonitor(started.cluster(), folder.history(), recorder, origin)) {
         Run.Phases phases =
             new Run.Phases(
@@ -310,6 +310,20 @@ final class RealRun {
         recorder.record(new Entry.Deviation(FaultPlan.ENDED_EARLY));
       }
     }
+  }
+
+  /// Returns whether the nodes write events that this run can read, and remarks on those it can't.
+  private static boolean expectsEvents(StartedCluster started, RunRecorder recorder) {
+    if (!started.program().writesEvents()) {
+      return false;
+    }
+    if (started.cluster() instanceof Cluster.Local local && local.receivesEvents()) {
+      return true;
+    }
+    recorder.record(
+        new Entry.Remark(
+            "the nodes' events were not checked, because they can't reach the folder of this run"));
+    return false;
   }
 
   private void stopAtInvalidStatus(RunRecorder recorder) {

@@ -50,6 +50,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   private final Capabilities capabilities;
   private final Closeable removal;
   private boolean isNetworkLocal;
+  private boolean hasEventFiles;
 
   /// The ports of each node, if the program needs common addresses.
   private final Map<NodeId, List<Integer>> uniquePorts = new TreeMap<>();
@@ -98,7 +99,10 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
 
   private void allocate() throws IOException {
     Files.createDirectories(options.folder());
-
+    hasEventFiles =
+        program.writesEvents()
+            && engine.isLocal()
+            && NewContainer.canMount(engine, run, image, options.folder());
     PrivateNetwork network = PrivateNetwork.create(engine, run, "");
     isNetworkLocal = network.isLocal();
     if (isNetworkLocal) {
@@ -159,7 +163,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
       }
     }
     machine.mountPaths(node).forEach(path -> mounts.put(NewContainer.containerPath(path), path));
-    if (program.writesEvents() && engine.isLocal()) {
+    if (hasEventFiles) {
       // The image may run as any user.
       Path events = Files.write(options.folder().resolve(node + ".events"), new byte[0]);
       mounts.put(

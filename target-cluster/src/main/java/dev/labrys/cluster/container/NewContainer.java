@@ -2,17 +2,19 @@ package dev.labrys.cluster.container;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateContainerCmd;
-import com.github.dockerjava.api.model.AccessMode;
+import com.github.dockerjava.api.exception.BadRequestException;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
+import com.github.dockerjava.api.model.Mount;
+import com.github.dockerjava.api.model.MountType;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Volume;
 import dev.labrys.cluster.Launch;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -92,7 +94,11 @@ final class NewContainer extends GenericContainer<NewContainer> {
                             Ports.Binding.bindIpAndPort(engine.publishOn(), port.getValue()),
                             ExposedPort.tcp(port.getKey())))
                     .toList())
-            .withBinds(binds())
+            .withBinds(new Bind(slot.volume(), new Volume(slot.image().data().toString())))
+            .withMounts(
+                slot.mounts().entrySet().stream()
+                    .map(each -> mount(each.getValue(), each.getKey()))
+                    .toList())
             .withExtraHosts(
                 slot.hosts().entrySet().stream()
                     .map(name -> name.getKey() + ":" + name.getValue())
@@ -109,17 +115,41 @@ final class NewContainer extends GenericContainer<NewContainer> {
     return slot.image().equals(HostImage.IMAGE);
   }
 
-  private List<Bind> binds() {
-    List<Bind> binds = new ArrayList<>();
-    binds.add(new Bind(slot.volume(), new Volume(slot.image().data().toString())));
-    slot.mounts()
-        .forEach((target, source) ->
-            binds.add(
-                new Bind(
-                    source.toString(),
-                    new Volume(target.toString()),
-                    target.equals(EVENTS) ? AccessMode.rw : AccessMode.ro)));
-    return binds;
+  /// The engine refuses such a mount if it can't see the source. For a [Bind], it would create an
+  /// empty folder on its host.
+  private static Mount mount(Path source, Path target) {
+    return new Mount()
+        .withType(MountType.BIND)
+        .withSource(source.toString())
+        .withTarget(target.toString())
+        .withReadOnly(!target.equals(EVENTS));
+  }
+
+  /// Returns whether the engine can mount a path of this machine. One behind a local socket may
+  /// not, if Labrys itself runs in a container.
+  static boolean canMount(Engine engine, RunLabels run, Image image, Path path) throws IOException {
+    DockerClient client = engine.client();
+    return Engine.call(
+        "create a container of " + image.name(),
+        () -> {
+          try {
+            String id =
+                client
+                    .createContainerCmd(image.name())
+                    .withLabels(run.labels())
+                    .withEntrypoint("never-started")
+                    .withHostConfig(
+                        HostConfig.newHostConfig()
+                            .withNetworkMode("none")
+                            .withMounts(List.of(mount(path, EVENTS))))
+                    .exec()
+                    .getId();
+            client.removeContainerCmd(id).withRemoveVolumes(true).exec();
+            return true;
+          } catch (BadRequestException _) {
+            return false;
+          }
+        });
   }
 
   /// Returns the path at which a host file or folder is mounted in the container.

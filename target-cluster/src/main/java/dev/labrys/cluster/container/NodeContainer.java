@@ -7,6 +7,7 @@ import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.machine.MachineNode;
 import dev.labrys.cluster.machine.Suspension;
 import dev.labrys.cluster.watch.ExitWatch;
@@ -114,7 +115,7 @@ final class NodeContainer implements MachineNode {
   public Path events() {
     return slot != null && slot.mounts().containsKey(NewContainer.EVENTS)
         ? NewContainer.EVENTS
-        : Path.of("/dev/null");
+        : NodeSetup.NO_EVENTS;
   }
 
   @Override

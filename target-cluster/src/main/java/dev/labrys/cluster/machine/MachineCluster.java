@@ -322,6 +322,11 @@ public abstract class MachineCluster<N extends MachineNode>
   }
 
   @Override
+  public boolean receivesEvents() {
+    return nodes().stream().noneMatch(node -> node(node).events().equals(NodeSetup.NO_EVENTS));
+  }
+
+  @Override
   public Runbook runbook() {
     return program.runbook();
   }

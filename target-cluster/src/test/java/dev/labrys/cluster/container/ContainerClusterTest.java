@@ -66,6 +66,19 @@ final class ContainerClusterTest {
   }
 
   @Test
+  void findsOutWhatTheEngineCanMountWithoutCreatingIt() throws IOException {
+    Engine engine = Engine.find();
+    Image image = TestImage.ensure(engine);
+    RunLabels run = RunLabels.begin();
+    Path missing = folder.resolve("missing");
+
+    assertThat(NewContainer.canMount(engine, run, image, folder)).isTrue();
+    assertThat(NewContainer.canMount(engine, run, image, missing)).isFalse();
+    assertThat(missing).doesNotExist();
+    assertThat(RunResources.of(engine, run.id())).isEmpty();
+  }
+
+  @Test
   void assignsDistinctAddresses() {
     assertThat(
             cluster.nodes().stream()

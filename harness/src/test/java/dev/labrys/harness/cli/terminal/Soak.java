@@ -151,7 +151,9 @@ public final class Soak {
     if (exitCode == KILLED && isKilled) {
       return "killed";
     }
-    if (exitCode == ExitCode.UNAVAILABLE.code()) {
+    // An unsupported fault is rejected before the run has a folder.
+    if (exitCode == ExitCode.UNAVAILABLE.code()
+        && RunStore.list(machine.resolve("runs")).isEmpty()) {
       System.out.println(said());
       return "not possible here";
     }

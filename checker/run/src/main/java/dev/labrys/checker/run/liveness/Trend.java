@@ -66,7 +66,8 @@ public record Trend(String subject, String remark) {
         IntStream.range(0, PARTS)
             .mapToObj(part ->
                 Collections.min(
-                    series.subList(part * series.size() / PARTS, (part + 1) * series.size() / PARTS),
+                    series.subList(
+                        part * series.size() / PARTS, (part + 1) * series.size() / PARTS),
                     Comparator.comparingLong(Sample::amount)))
             .toList();
     long[] minima = lowest.stream().mapToLong(Sample::amount).toArray();
