@@ -41,6 +41,6 @@ run_job hunt.yaml labrys-hunt
 echo "PASS: two shards of a hunt ran as a Job and were merged"
 
 run_job nightly.yaml labrys
-# The test cases are the verdict, two combinations and five canaries.
-./cluster.sh in sh -c "grep 'tests=\"8\" failures=\"0\" errors=\"0\"' $results/nights/nightly/*/junit.xml"
+# The test cases are the verdict, two combinations, that of availability, and five canaries.
+./cluster.sh in sh -c "grep 'tests=\"9\" failures=\"0\" errors=\"0\"' $results/nights/nightly/*/junit.xml"
 echo "PASS: two shards of a suite ran as a Job and were merged"

@@ -150,10 +150,15 @@ test_check() {
 
 test_faults() {
   # Kubernetes delays the restart after the second kill.
-  printf '%s\n' '12s..24s isolate:target=etcd-0' '40s..48s pause:target=etcd-2' '60s..61s kill:target=etcd-1' \
-    '75s..76s kill:target=etcd-1' >faults.txt
-  labrys 0 faults.log run staging.yaml --faults faults.txt --time 100s --workload register --out runs/faults
-  expect faults.log 'faults +verified: 1 isolate, [12] kill, 1 pause$'
+  cat >faults.yaml <<END
+plan:
+  - {at: 12s, fault: "isolate:target=etcd-0", for: 12s}
+  - {at: 40s, when: healed, fault: "pause:target=etcd-2", for: 8s}
+  - {at: 60s, when: healed, fault: "kill:target=etcd-1", for: 1s}
+  - {at: 75s, when: healed, fault: "kill:target=etcd-1", for: 1s}
+END
+  labrys 0 faults.log run staging.yaml --faults faults.yaml --time 100s --workload register --out runs/faults
+  expect faults.log 'faults +verified: 1 isolate, 2 kill, 1 pause$'
   (($(grep -c '"starting an etcd server"' runs/faults/*/nodes/etcd-1.log) >= 2)) || fail "the log lacks restarted containers"
   ! grep 'received signal' runs/faults/*/nodes/*.log || fail "a kill was a graceful shutdown"
   replace etcd-1
@@ -218,8 +223,12 @@ test_host_pid() {
   admin create role host-pid --verb get,create,delete --resource pods,pods/exec >/dev/null
   admin create rolebinding host-pid --role host-pid --serviceaccount db:labrys >/dev/null
   cluster_file host-pid 'image: "localhost/tools:dev", host-pid: yes'
-  printf '%s\n' '4s..14s pause:target=leader' '22s..23s kill:target=etcd-1' >host-pid.txt
-  labrys 0 host-pid.log run host-pid.yaml --faults host-pid.txt --time 35s --workload register
+  cat >host-pid-faults.yaml <<END
+plan:
+  - {at: 4s, fault: "pause:target=leader", for: 10s}
+  - {at: 22s, when: healed, fault: "kill:target=etcd-1", for: 1s}
+END
+  labrys 0 host-pid.log run host-pid.yaml --faults host-pid-faults.yaml --time 35s --workload register
   expect host-pid.log 'faults +verified: 1 kill, 1 pause$'
 }
 
