@@ -5,7 +5,8 @@
 set -eu
 prebuilt=labrys-${1##*/}-gateway
 if found=$(command -v "$prebuilt"); then
-  ln -s "$found" gateway
+  # The build is cached, and may outlast the original.
+  cp "$found" gateway
 elif command -v go >/dev/null; then
   CGO_ENABLED=0 GOWORK=off go build -C "$1" -buildvcs=false -o "$PWD/gateway" .
 else
