@@ -84,8 +84,10 @@ final class RunningNode {
     return new ShellCommand(shell, asRoot(file, PacketRules.undo()));
   }
 
+  /// Returns the state that the actions have caused, unless Kubernetes is replacing the pod. A
+  /// container that exits in its pod is still expected to run.
   NodeState state() {
-    return state;
+    return pod.filter(each -> each.state().isGone()).isPresent() ? NodeState.STOPPED : state;
   }
 
   List<String> takeRemarks() {
