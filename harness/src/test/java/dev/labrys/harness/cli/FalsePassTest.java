@@ -70,12 +70,12 @@ final class FalsePassTest {
   @Test
   void huntDoesNotPassWithoutItsRunThatTakesAMinorityAway() {
     String command =
-        "hunt --deploy processes --nodes 3 --scenario isolated-leader --recovery 1m --time 40s"
-            + " --parallel 2 --seed 1";
+        "hunt --deploy processes --nodes 3 --scenario availability,isolated-leader --recovery 20s"
+            + " --time 80s --parallel 2 --seed 1";
 
     CommandLineResult result = CommandLineResult.in(folder, command.split(" ", -1));
 
-    assertThat(result.out()).as(result.err()).contains("INCONCLUSIVE");
+    assertThat(result.out()).as(result.err()).contains("INCONCLUSIVE", "no minority was away");
   }
 
   @Test
