@@ -37,11 +37,13 @@ final class MergeCommandTest {
     return CommandLineResult.in(folder, arguments.split(" "));
   }
 
+  /// Returns a file in the folder of the only hunt below `out`.
   private static Path find(String out, String name) throws IOException {
     return FileTrees.tree(folder.resolve(out)).stream()
-        .filter(file -> file.endsWith(name))
+        .filter(file -> file.endsWith("summary.json"))
         .findFirst()
-        .orElseThrow();
+        .orElseThrow()
+        .resolveSibling(name);
   }
 
   private static String read(String out, String name) throws IOException {
