@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -40,7 +41,10 @@ final class Ledger {
   private final List<Debt> settledLate = new ArrayList<>();
   private final Map<Kind, Long> firstSuccesses = new EnumMap<>(Kind.class);
   private final Map<Obligation, Long> lastSuccesses = new HashMap<>();
-  private final Map<Obligation, Request> failedRequests = new HashMap<>();
+
+  /// For each obligation, the last request of each function that has failed since it was last met.
+  private final Map<Obligation, SequencedMap<String, Request>> failedRequests = new HashMap<>();
+
   private final Map<String, Replica> replicas = new HashMap<>();
   private long term = -1;
   private long electedNanos;
@@ -94,7 +98,7 @@ final class Ledger {
 
   /// Returns the last request that has failed at an obligation.
   Optional<Request> failedRequest(Obligation obligation) {
-    return Optional.ofNullable(failedRequests.get(obligation));
+    return Optional.ofNullable(failedRequests(obligation).lastEntry()).map(Map.Entry::getValue);
   }
 
   /// Returns whether each node of the core that has a status has caught up with a leader.
@@ -139,10 +143,28 @@ final class Ledger {
                 check -> check.isLinearizability() && check.model().equals(request.model()))) {
       Obligation key =
           new Obligation(kind, node, "key " + request.key().brief() + " of " + request.model());
-      if (open.containsKey(key) || (!isMet && wasServing(kind, request.interval().fromNanos()))) {
+      boolean isAttempt =
+          open.containsKey(key) || (!isMet && wasServing(kind, request.interval().fromNanos()));
+      if (isAttempt && isTrivial) {
+        acceptTrivial(key, request);
+      } else if (isAttempt) {
         attempt(key, request, isMet);
       }
     }
+  }
+
+  /// Lets a write that has changed nothing make up only for failures of its own function. It must
+  /// make up for those, because no retry of a compare-and-set is sure to match.
+  private void acceptTrivial(Obligation key, Request request) {
+    Map<String, Request> failed = failedRequests(key);
+    failed.remove(request.function());
+    if (failed.isEmpty()) {
+      attempt(key, request, true);
+    }
+  }
+
+  private SequencedMap<String, Request> failedRequests(Obligation obligation) {
+    return failedRequests.computeIfAbsent(obligation, _ -> new LinkedHashMap<>());
   }
 
   private boolean isEntitled(String assignedNode) {
@@ -164,7 +186,7 @@ final class Ledger {
       failedRequests.remove(obligation);
       succeed(obligation, time.fromNanos(), time.toNanos());
     } else {
-      failedRequests.put(obligation, request);
+      failedRequests(obligation).putLast(request.function(), request);
       fail(obligation, time.fromNanos(), time.toNanos(), () -> lastError(request.error()));
     }
   }

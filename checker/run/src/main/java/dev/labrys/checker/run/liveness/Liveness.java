@@ -175,9 +175,9 @@ public final class Liveness {
     String problem = describe(debt, toNanos, window);
     if (stalls.leaveBound(debt.fromNanos, toNanos) || toNanos - debt.fromNanos < boundNanos) {
       String reason = problem + ", but too few attempts failed to prove a violation";
-      // Other runs must not make up for one in which clients may have waited for too long.
+      // Other runs must not make up for one in which the cluster may have taken too long.
       undecided.add(
-          debt.isOverdue() && debt.obligation.isRequest()
+          debt.isOverdue()
               ? CheckResult.StatusOnly.anomaly(CHECKER, "possible outage", reason)
               : new CheckResult.StatusOnly(CHECKER, Status.VACUOUS, "too few attempts", reason));
     } else if (debt.settledNanos() == RecordedFault.NEVER) {

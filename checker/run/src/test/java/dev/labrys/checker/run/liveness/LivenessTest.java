@@ -341,6 +341,32 @@ final class LivenessTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"write, INVALID", "cas, VALID"})
+  void aCompareAndSetThatDoesNotMatchMakesUpOnlyForItsLike(String failing, Status expected) {
+    until(
+        9,
+        () -> {
+          serve();
+          request(failing, "n1", 7, Outcome.failed(), Map.of());
+          request("cas", "n1", 7, Outcome.failed(), Map.of());
+          request("cas", "n1", 7, Outcome.ok(Value.of(false)), Map.of());
+        });
+
+    verdict(expected);
+  }
+
+  @Test
+  void otherRunsDoNotMakeUpForAReplicaThatMayHaveBeenStuck() {
+    run.follower("n2", 1);
+    run.record(new Entry.Polled("n2", NodeState.RUNNING, Optional.empty()));
+    until(9, this::serve);
+    run.record(new Entry.Polled("n2", NodeState.RUNNING, Optional.empty()));
+    until(10, this::serve);
+
+    assertThat(result().isAnomaly()).isTrue();
+  }
+
+  @ParameterizedTest
   @CsvSource({"1000, 1", "100, 0"})
   void remarksOnGrowthUnlessItLevelsOff(long limit, int remarks) {
     until(
