@@ -225,8 +225,19 @@ public final class ClientPool implements AutoCloseable {
   }
 
   /// Passes each later operation to `consumer` when it ends, on the thread of its client.
-  public void onRequest(Consumer<Request> consumer) {
-    observer = consumer;
+  public synchronized void onRequest(Consumer<Request> consumer) {
+    observer = observer.andThen(consumer);
+  }
+
+  /// Takes an action like `example` from the generator, for another pool to perform.
+  public synchronized Optional<Action> drawLike(Request example) {
+    Optional<Generator.Act> act = generator.retry(action(example), context(0), random);
+    act.ifPresent(drawn -> generator = drawn.rest());
+    return act.map(Generator.Act::action);
+  }
+
+  private static Action action(Request request) {
+    return new Action(request.model(), request.function(), request.key(), request.input());
   }
 
   /// Makes the next idle client of the same node [probe][AsyncClient#probe] with an action like one
@@ -268,7 +279,7 @@ public final class ClientPool implements AutoCloseable {
     Iterator<Slot> slots = idle.iterator();
     while (slots.hasNext()) {
       Slot slot = slots.next();
-      switch (generator.next(context(slot), random)) {
+      switch (generator.next(context(slot.number), random)) {
         case Generator.Act act -> {
           slots.remove();
           start(slot, act, Optional.empty());
@@ -298,10 +309,7 @@ public final class ClientPool implements AutoCloseable {
             .findFirst();
     free.ifPresent(slot ->
         generator
-            .retry(
-                new Action(failed.model(), failed.function(), failed.key(), failed.input()),
-                context(slot),
-                random)
+            .retry(action(failed), context(slot.number), random)
             .ifPresentOrElse(
                 act -> {
                   idle.remove(slot);
@@ -323,8 +331,8 @@ public final class ClientPool implements AutoCloseable {
     }
   }
 
-  private Context context(Slot slot) {
-    return new Context(Math.max(0, timeline.nowNanos() - originNanos), slot.number, busy);
+  private Context context(int client) {
+    return new Context(Math.max(0, timeline.nowNanos() - originNanos), client, busy);
   }
 
   private void scheduleWakeUp(long timeNanos) {

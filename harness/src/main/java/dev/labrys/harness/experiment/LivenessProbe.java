@@ -10,6 +10,9 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Request;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecorder;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Nemesis;
+import dev.labrys.nemesis.Target;
 import dev.labrys.workload.ClientPool;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -20,11 +23,12 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Gathers the evidence that [Liveness] needs: it retries the requests that are failing in a
-/// window, and tells the run to keep the window open until they are decided.
+/// Gathers the evidence that [Liveness] needs: it retries the requests and transfers that are
+/// failing in a window, and tells the run to keep the window open until they are decided.
 final class LivenessProbe {
   private static final int ROUNDS_PER_BOUND = 50;
 
@@ -45,6 +49,7 @@ final class LivenessProbe {
 
   private final RunEvents events;
   private final Timeline timeline;
+  private final Nemesis nemesis;
   private final LivenessWatch watch;
   private final long boundNanos;
   private final long roundNanos;
@@ -56,6 +61,7 @@ final class LivenessProbe {
   private final SequencedMap<Obligation, CompletableFuture<Void>> retries = new LinkedHashMap<>();
 
   private Optional<ClientPool> clients = Optional.empty();
+  private Future<?> transfer = CompletableFuture.completedFuture(null);
   private long nextRoundNanos;
   private long lastDecidedNanos;
   private long plannedEndNanos = Long.MAX_VALUE;
@@ -65,9 +71,10 @@ final class LivenessProbe {
 
   /// @param rate the request rate of the load, of which retries take at most half; 0 means
   ///   unlimited
-  LivenessProbe(RunRecorder recorder, Timeline timeline, double rate) {
+  LivenessProbe(RunRecorder recorder, Timeline timeline, Nemesis nemesis, double rate) {
     this.events = recorder.events();
     this.timeline = timeline;
+    this.nemesis = nemesis;
     this.watch = new LivenessWatch(events);
     this.boundNanos = events.setup().recoveryNanos();
     long retryNanos = rate == 0 ? 1 : Math.round(2e9 / rate);
@@ -113,6 +120,9 @@ final class LivenessProbe {
             : nowNanos - boundNanos + Liveness.patienceNanos(boundNanos);
     retry(watch.failing(dueNanos));
     lagging = watch.lagging(dueNanos);
+    if (watch.isRefusingTransfers(dueNanos) && transfer.isDone()) {
+      transfer = nemesis.inject(nemesis.newEntry(), FaultKind.TRANSFER.on(Target.Role.ONE));
+    }
   }
 
   /// Returns how long the next poll of a node should wait, if the node seems to be stuck. It may

@@ -57,7 +57,8 @@ import java.util.stream.IntStream;
 /// 3. Clients perform the workload while the nemesis plays its plan.
 /// 4. The faults are healed, except the permanent ones. The clients continue through a quiet
 ///    period, in which the cluster must recover.
-/// 5. The remaining faults are healed, the clients stop, and the [Audit] reads all data back.
+/// 5. The remaining faults are healed, the clients stop, and the [Audit] reads all data back. A
+///    real run then performs the [LinkControl].
 /// 6. [RunReporter] reads the record from the folder, passes it to the checks, and writes the
 ///    verdict and the page.
 ///
@@ -305,7 +306,7 @@ public final class Run {
               seed.stream("nemesis"),
               recorder::record,
               progress::onIncident);
-      this.probe = new LivenessProbe(recorder, timeline, experiment.load().rate());
+      this.probe = new LivenessProbe(recorder, timeline, nemesis, experiment.load().rate());
       this.monitor = new ClusterMonitor(cluster, timeline, recorder, probe::pollTimeout);
       nemesis.holdWhile(probe::holdsPlan);
     }
@@ -324,6 +325,8 @@ public final class Run {
     /// Performs all phases, and calls `afterLoad` when the clients have stopped.
     void run(FaultPlan plan, Connector connector, Runnable afterLoad)
         throws IOException, InterruptedException {
+      LinkControl control = new LinkControl(cluster, timeline, recorder);
+      ClientPool clients;
       try (monitor) {
         progress.step("testing");
         progress.startLoad(monitor::leader);
@@ -334,8 +337,9 @@ public final class Run {
         if (context.manual().isPresent()) {
           recorder.record(new Entry.Remark("the faults were injected manually"));
         }
-        ClientPool clients = connect(connector);
+        clients = connect(connector);
         try (clients) {
+          clients.onRequest(control::accept);
           recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
           monitor.start();
           load(plan, clients);
@@ -344,6 +348,13 @@ public final class Run {
         progress.step("auditing the data");
         Audit.Load load = new Audit.Load(clients, completions.get(), context::isStopped);
         new Audit(experiment, cluster, connector, recorder, timeline, clock, load).perform();
+      }
+      // The simulator carries all messages itself, and an existing cluster must keep a majority.
+      if (!recorder.events().setup().has(Guarantee.EXACT_RECORD)
+          && experiment.cluster().running().isEmpty()
+          && !context.isStopped()) {
+        progress.step("checking that the nodes can't bypass their links");
+        control.perform(clients, connector);
       }
     }
 

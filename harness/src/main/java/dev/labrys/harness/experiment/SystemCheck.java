@@ -135,7 +135,7 @@ public final class SystemCheck {
 
   /// Checks that the nodes replicate through the links that faults cut.
   private void checkPartition() throws IOException {
-    Map<DirectedLink, LinkState> cut = isolating(cluster.nodes());
+    Map<DirectedLink, LinkState> cut = LinkControl.isolating(cluster.nodes(), cluster);
     cluster.network(cut);
     boolean isAcknowledged = false;
     for (NodeId node : cluster.nodes()) {
@@ -288,7 +288,7 @@ public final class SystemCheck {
         injectFaults(
             Capability.CUT_LINKS,
             fallback,
-            node -> cluster.network(isolating(List.of(node))),
+            node -> cluster.network(LinkControl.isolating(List.of(node), cluster)),
             _ -> cluster.network(Map.of()));
         injectFaults(
             Capability.PAUSE,
@@ -333,20 +333,6 @@ public final class SystemCheck {
     pause(2 * electionTimeoutNanos);
     heal.accept(node);
     pause(electionTimeoutNanos);
-  }
-
-  /// Returns the links that cut each of `nodes` off from every other node.
-  private Map<DirectedLink, LinkState> isolating(List<NodeId> nodes) {
-    Map<DirectedLink, LinkState> links = new HashMap<>();
-    for (NodeId node : nodes) {
-      for (NodeId other : cluster.nodes()) {
-        if (!other.equals(node)) {
-          links.put(DirectedLink.between(node, other), LinkState.Blocked.HELD);
-          links.put(DirectedLink.between(other, node), LinkState.Blocked.HELD);
-        }
-      }
-    }
-    return links;
   }
 
   /// Retries a read until it succeeds, for up to ten election timeouts.

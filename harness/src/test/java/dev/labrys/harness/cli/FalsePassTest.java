@@ -45,6 +45,59 @@ final class FalsePassTest {
     assertThat(result.out()).containsPattern("inconclusive +faults +n1 kept committing");
   }
 
+  /// The nodes gossip through their links, but writes don't need them.
+  @Test
+  void partitionOfLinksThatWritesBypassDoesNotPass() throws IOException {
+    String gossip =
+        """
+        import re, socket, time
+        def addresses(name):
+            return [(host, int(port)) for host, port in re.findall(r"([\\d.]+):(\\d+)", os.environ[name])]
+        def gossip():
+            listener = socket.create_server(addresses("PEER")[0], backlog=1000)
+            while True:
+                time.sleep(0.1)
+                for address in addresses("OTHERS"):
+                    with socket.socket() as connection:
+                        if connection.connect_ex(address) == 0:
+                            connection.send(b"hello")
+        threading.Thread(target=gossip, daemon=True).start()
+        """;
+    edit("mystore/node.py", "values = {}\n", "values = {}\n" + gossip);
+    edit(FILE, "status: false", "environment: {PEER: '{peer}', OTHERS: '{others}'}");
+    Files.writeString(folder.resolve("faults"), "1s..2s isolate:target=n3\n");
+    String command = "run %s --faults ./faults --nodes 3 --workload register --time 4s --rate 100";
+
+    CommandLineResult result = CommandLineResult.in(folder, command.formatted(FILE).split(" ", -1));
+
+    assertThat(result.out()).as(result.err()).startsWith("INCONCLUSIVE");
+    assertThat(result.out()).contains("a write succeeded while all links");
+  }
+
+  @Test
+  void transferThatIsAlwaysRefusedDoesNotPass() throws IOException {
+    String status =
+        """
+        if request == "status":
+            return "ok leader 1 0" if node == "n1" else "ok follower 1 0"
+        """;
+    edit("mystore/node.py", "    if node != ", status.indent(4) + "    if node != ");
+    edit(FILE, "status: false", "status: true\nadmin: [transfer]");
+    Files.writeString(
+        folder.resolve("faults"), "plan: [{at: 1s, fault: 'transfer:target=one'}]\nend: {at: 2s}");
+    String command = "run %s --faults ./faults --nodes 3 --workload register --recovery 3s";
+
+    CommandLineResult result = CommandLineResult.in(folder, command.formatted(FILE).split(" ", -1));
+
+    assertThat(result.out()).as(result.err()).contains("every leadership transfer failed");
+  }
+
+  private void edit(String file, String text, String replacement) throws IOException {
+    Path path = folder.resolve(file);
+    assertThat(path).content().contains(text);
+    Files.writeString(path, Files.readString(path).replace(text, replacement));
+  }
+
   @Test
   void cachingGatewayDoesNotPassKillOfAllNodes() throws IOException {
     // Each gateway is a separate store, and only one of them serves requests.
@@ -80,13 +133,10 @@ final class FalsePassTest {
 
   @Test
   void malformedReplyDoesNotHideLostData() throws IOException {
-    Path node = folder.resolve("mystore/node.py");
-    Files.writeString(
-        node,
-        Files.readString(node)
-            .replace(
-                "        return \"ok\"\n",
-                "        return \"error busy\" if arguments[0].endswith(\"2\") else \"ok\"\n"));
+    edit(
+        "mystore/node.py",
+        "        return \"ok\"\n",
+        "        return \"error busy\" if arguments[0].endswith(\"2\") else \"ok\"\n");
     Files.writeString(folder.resolve("faults"), "1s..1500ms kill:target=n1\n");
     String command =
         "run %s --faults ./faults --nodes 3 --workload register:keys=50,skew=0 --time 4s --rate 100"
@@ -135,7 +185,6 @@ final class FalsePassTest {
 
   @Test
   void followerWithoutDataDoesNotPass() throws IOException {
-    Path node = folder.resolve("mystore/node.py");
     String requests =
         """
         if request == "local-get":
@@ -143,9 +192,7 @@ final class FalsePassTest {
         if request == "hash":
             return f"ok end {len(values)}"
         """;
-    Files.writeString(
-        node,
-        Files.readString(node).replace("    if node != ", requests.indent(4) + "    if node != "));
+    edit("mystore/node.py", "    if node != ", requests.indent(4) + "    if node != ");
     Files.writeString(
         folder.resolve(FILE), "admin: [local-get, hash]\n", StandardOpenOption.APPEND);
     String command =

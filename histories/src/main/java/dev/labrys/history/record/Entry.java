@@ -250,6 +250,10 @@ public sealed interface Entry {
   /// The audit has attempted all its steps.
   record AuditEnded() implements Entry {}
 
+  /// After the audit, all links between the nodes were cut for a while, and each node was sent
+  /// writes.
+  record AllLinksCut(boolean hasWriteSucceeded) implements Entry {}
+
   /// The last hash that a node has reported to the audit.
   record Hashed(String node, ReplicaHash hash) implements Entry {}
 

@@ -74,11 +74,21 @@ public final class FaultCoverage {
     return new FaultCoverage(events).missing();
   }
 
+  /// Returns whether a fault on a link between two nodes counts as tested.
+  public static boolean countsFaultBetweenNodes(RunEvents events) {
+    FaultCoverage coverage = new FaultCoverage(events);
+    return coverage.faults.stream()
+        .filter(coverage::counts)
+        .flatMap(fault -> fault.fault().links().stream())
+        .anyMatch(link -> events.setup().nodes().containsAll(List.of(link.split(">", 2))));
+  }
+
+  private boolean counts(RecordedFault fault) {
+    return effect(fault) == Effect.VERIFIED || effect(fault) == Effect.UNOBSERVED;
+  }
+
   private List<String> missing() {
-    List<String> missing =
-        new ArrayList<>(
-            neverInjected(
-                fault -> effect(fault) == Effect.VERIFIED || effect(fault) == Effect.UNOBSERVED));
+    List<String> missing = new ArrayList<>(neverInjected(this::counts));
     missing.retainAll(
         events.entries(Entry.FaultsRequired.class).stream()
             .flatMap(required -> required.names().stream())
@@ -107,7 +117,7 @@ public final class FaultCoverage {
           .computeIfAbsent(effect(fault), _ -> new TreeMap<>())
           .merge(fault.fault().kind(), 1, Integer::sum);
     }
-    boolean isTested = counts.containsKey(Effect.VERIFIED) || counts.containsKey(Effect.UNOBSERVED);
+    boolean isTested = faults.stream().anyMatch(this::counts);
     List<String> parts = new ArrayList<>();
     if (faults.isEmpty()) {
       parts.add("no fault was injected");

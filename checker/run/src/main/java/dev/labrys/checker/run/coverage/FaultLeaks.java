@@ -55,7 +55,20 @@ final class FaultLeaks {
             real.filter(fault -> !fault.isFailed() && fault.activeNanos() < fault.healingNanos())
                 .flatMap(
                     fault -> findAnswerWhilePaused(fault).or(() -> findLeakingCut(fault)).stream())
-                .findFirst());
+                .findFirst())
+        .or(this::findWriteWhileAllCut);
+  }
+
+  private Optional<CheckResult> findWriteWhileAllCut() {
+    return record.events().entries(Entry.AllLinksCut.class).stream()
+        .filter(Entry.AllLinksCut::hasWriteSucceeded)
+        .findFirst()
+        .map(_ ->
+            anomaly(
+                "write acknowledged while all links were cut",
+                "a write succeeded while all links between the nodes were cut, after the audit:"
+                    + " either their traffic bypasses those links (try 'addresses: ip' in the"
+                    + " system file), or a node acknowledges writes without a quorum"));
   }
 
   private Optional<CheckResult> findWriteWhileAllHalted() {

@@ -127,6 +127,13 @@ public final class LivenessWatch {
     return failing;
   }
 
+  /// Returns whether transfers of the leadership have been refused since before `nanos`. Unlike
+  /// membership changes, they are not repeated by the nemesis.
+  public boolean isRefusingTransfers(long nanos) {
+    return debts(nanos)
+        .anyMatch(debt -> debt.obligation.kind() == Obligation.Kind.LEADERSHIP_TRANSFER);
+  }
+
   /// Returns the nodes that have not been seen to advance since before `nanos`.
   public Set<String> lagging(long nanos) {
     return debts(nanos)
