@@ -123,15 +123,16 @@ public final class SavedRuns {
               hints.of(
                   run.experiment(), finding.violation().id(), campaign.examples(finding), deadline);
           List<String> notes = new ArrayList<>(result.hints());
-          if (result
-              .outlier()
-              .filter(other -> !other.equals(runs.getFirst().experiment()))
-              .isPresent()) {
+          if (result.outlier().isPresent()) {
             attempt(
                 "no second story",
                 () -> {
+                  // Shrinking may have led from the cause of the original run to another.
                   Reproduction second =
-                      Reproduction.write(executor, result.outlier().get(), finding.violation());
+                      result.outlier().get().equals(runs.getFirst().experiment())
+                          ? runs.getFirst()
+                          : Reproduction.write(
+                              executor, result.outlier().get(), finding.violation());
                   second.withHints(
                       hints
                           .of(second.experiment(), finding.violation().id(), List.of(), deadline)

@@ -121,7 +121,7 @@ final class EtcdRaftHuntTest {
 
     assertThat(replay.out()).contains("print text=planted", "became leader");
     assertThat(replay.err())
-        .containsPattern("handleSnapshot \\(raft.go:\\d+\\) ran in")
+        .containsPattern("handleSnapshot \\(raft.go:\\d+\\) ran shortly before")
         .contains("the same events");
   }
 

@@ -86,8 +86,8 @@ final class SimulatedBinariesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"msync, VALID", "msync-of-id, INVALID"})
-  void msyncCoversOnlyItsOwnFile(String behavior, String verdict) throws IOException {
+  @CsvSource({"msync, 0", "msync-of-id, 1"})
+  void msyncCoversOnlyItsOwnFile(String behavior, int exitCode) throws IOException {
     Files.writeString(
         folder.resolve("plan"),
         """
@@ -98,7 +98,7 @@ final class SimulatedBinariesTest {
 
     CommandLineResult run = simulate(RUN + " --set file-system=posix --set behavior=" + behavior);
 
-    assertThat(run.out()).as(run.toString()).startsWith(verdict);
+    assertThat(run.exitCode()).as(run.toString()).isEqualTo(exitCode);
   }
 
   @Test
