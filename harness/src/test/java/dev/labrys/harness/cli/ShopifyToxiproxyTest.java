@@ -139,7 +139,8 @@ final class ShopifyToxiproxyTest {
 
     assertThat(RunStore.list(folder.resolve("runs")))
         .singleElement()
-        .matches(RunSignature::isValid);
+        .satisfies(
+            run -> assertThat(RunSignature.covers(run, run.readExperiment().cluster())).isTrue());
     assertThat(new ContainerLeftovers(engine).find(CleanupScope.ALL))
         .noneMatch(name -> name.contains("toxiproxy"));
   }

@@ -118,14 +118,14 @@ final class StoredRunOptions {
 
   /// Returns those of the finding's other runs that a new run, which is trusted, may inherit.
   List<Experiment> trustedOthers(Terminal terminal) throws IOException {
-    boolean isTrusted = isTrusted(terminal);
     return folder(terminal).readOthers().stream()
-        .filter(other -> isTrusted || UntrustedOptions.of(other.cluster()).isEmpty())
+        .filter(
+            other -> isTrusted(other, terminal) || UntrustedOptions.of(other.cluster()).isEmpty())
         .toList();
   }
 
-  private boolean isTrusted(Terminal terminal) {
-    return trust || RunSignature.isValid(new RunFolder(terminal.path(run)));
+  private boolean isTrusted(Experiment stored, Terminal terminal) {
+    return trust || RunSignature.covers(new RunFolder(terminal.path(run)), stored.cluster());
   }
 
   /// Returns the experiment to repeat, after the same checks as in `labrys run`.
@@ -144,7 +144,7 @@ final class StoredRunOptions {
     if (system != null && cluster.running().isEmpty()) {
       chosen.add(SourcePaths.SYSTEM);
     }
-    if (!isTrusted(terminal)) {
+    if (!isTrusted(stored, terminal)) {
       requireTrust(UntrustedOptions.of(cluster, chosen));
     }
     for (Map.Entry<String, Path> source :

@@ -67,12 +67,21 @@ public record ExperimentFile(
           plan.running().map(ClusterFile::text).orElse(""));
     }
 
+    /// Returns whether this describes `other`, apart from the cluster file. A saved one is never
+    /// used to access a cluster.
+    public boolean describes(Experiment.ClusterPlan other) {
+      return deployment == other.deployment() && plan(other.running()).equals(other);
+    }
+
     private Experiment.ClusterPlan plan() {
-      Optional<ClusterFile> running =
+      return plan(
           clusterPath.isEmpty()
               ? Optional.empty()
               : Optional.of(
-                  ClusterFile.parse(Path.of(clusterPath), clusterFile).withReplicas(nodes));
+                  ClusterFile.parse(Path.of(clusterPath), clusterFile).withReplicas(nodes)));
+    }
+
+    private Experiment.ClusterPlan plan(Optional<ClusterFile> running) {
       return new Experiment.ClusterPlan(
           system,
           deployment,

@@ -178,7 +178,7 @@ public record RunFolder(Path path) {
   /// Adds to the [other runs][#readOthers], up to a limit. They become trusted if this run is.
   public void addOthers(List<Experiment> others) throws IOException {
     List<Experiment> saved = readOthers();
-    boolean isSigned = RunSignature.isValid(this);
+    boolean isSigned = RunSignature.covers(this, readExperiment().cluster());
     int count = saved.size();
     for (Experiment experiment :
         others.stream()

@@ -2,6 +2,7 @@ package dev.labrys.harness.experiment.store;
 
 import dev.labrys.cluster.host.UserCache;
 import dev.labrys.harness.experiment.spec.AtomicFile;
+import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.experiment.spec.JsonFiles;
 import java.io.IOException;
@@ -12,6 +13,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.List;
 import javax.crypto.KeyGenerator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -31,31 +34,44 @@ public final class RunSignature {
   /// Signs a run whose experiments the user has chosen or trusted.
   public static void write(RunFolder run) {
     try {
-      byte[] signature = compute(run);
+      byte[] signature = compute(run, read(run));
       AtomicFile.write(run.path().resolve(FILE), out -> out.write(signature));
     } catch (IOException _) {
       // Without a writable cache, the run needs --trust like any other.
     }
   }
 
-  public static boolean isValid(RunFolder run) {
+  /// Returns whether `run` has a valid signature that covers `cluster`. The caller passes what it
+  /// is about to execute, because the files may have changed since it read them.
+  public static boolean covers(RunFolder run, Experiment.ClusterPlan cluster) {
     Path file = run.path().resolve(FILE);
     try {
+      List<ExperimentFile> experiments = read(run);
       return Files.isRegularFile(file)
           && Files.size(file) == BYTES
-          && MessageDigest.isEqual(Files.readAllBytes(file), compute(run));
+          && MessageDigest.isEqual(Files.readAllBytes(file), compute(run, experiments))
+          && experiments.stream().anyMatch(each -> each.cluster().describes(cluster));
     } catch (IOException _) {
       return false;
     }
   }
 
-  private static byte[] compute(RunFolder run) throws IOException {
+  private static List<ExperimentFile> read(RunFolder run) throws IOException {
+    List<ExperimentFile> experiments = new ArrayList<>();
+    for (Path file : run.experimentFiles()) {
+      experiments.add(ExperimentFile.read(file));
+    }
+    return experiments;
+  }
+
+  private static byte[] compute(RunFolder run, List<ExperimentFile> experiments)
+      throws IOException {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(new SecretKeySpec(key(), ALGORITHM));
       mac.update(run.path().toRealPath().toString().getBytes(StandardCharsets.UTF_8));
-      for (Path file : run.experimentFiles()) {
-        mac.update(JsonFiles.line(ExperimentFile.read(file)).getBytes(StandardCharsets.UTF_8));
+      for (ExperimentFile experiment : experiments) {
+        mac.update(JsonFiles.line(experiment).getBytes(StandardCharsets.UTF_8));
       }
       return mac.doFinal();
     } catch (GeneralSecurityException e) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.labrys.cluster.Settings;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
+import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.experiment.store.RunSignature;
 import dev.labrys.harness.experiment.store.RunStore;
@@ -98,8 +100,11 @@ final class TerminalOutputTest {
   void ownRunIsTrustedUntilItIsMovedOrEdited() throws IOException {
     labrys(STALE);
     RunFolder run = firstRun();
-    assertThat(RunSignature.isValid(run)).isTrue();
-    assertThat(RunSignature.isValid(run.copyInto(folder.resolve("copy")))).isFalse();
+    Experiment.ClusterPlan cluster = run.readExperiment().cluster();
+    assertThat(RunSignature.covers(run, cluster)).isTrue();
+    assertThat(RunSignature.covers(run, cluster.overriding(Settings.parse(List.of("reads=log")))))
+        .isFalse();
+    assertThat(RunSignature.covers(run.copyInto(folder.resolve("copy")), cluster)).isFalse();
 
     Files.writeString(
         run.experiment(),
