@@ -43,7 +43,7 @@ final class ArchiveTest {
     String version = inside("/%s/bin/labrys --version".formatted(home.getFileName()));
     String run =
         inside(
-            "cd /tmp && /%s/bin/labrys run --nodes 3 --workload register --time 5s --faults none"
+            "cd /tmp && /%s/bin/labrys run --nodes 3 --workload register --time 5s --faults none --verbose"
                 .formatted(home.getFileName()));
 
     assertThat(version).startsWith("labrys ");
