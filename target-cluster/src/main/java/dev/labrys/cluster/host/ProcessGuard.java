@@ -3,6 +3,7 @@ package dev.labrys.cluster.host;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -51,6 +52,8 @@ public final class ProcessGuard {
       fi
       """;
 
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
+
   private ProcessGuard() {}
 
   /// Returns a builder for a guarded command. Closing the standard input of its process kills the
@@ -60,6 +63,15 @@ public final class ProcessGuard {
         new ArrayList<>(List.of("/bin/sh", "-c", START_SCRIPT, "sh", GUARD_SCRIPT));
     words.addAll(command);
     return ExternalCommand.builder(words);
+  }
+
+  /// Waits until the guard of `process` has started. Before that, [#isGuard] does not recognize it,
+  /// so a fault would pause it with its group, and it would never end.
+  public static void awaitStart(Process process) {
+    boolean _ =
+        Await.untilUninterruptibly(
+            START_TIMEOUT,
+            () -> !process.isAlive() || process.children().anyMatch(ProcessGuard::isGuard));
   }
 
   /// Delays the guard, which would otherwise kill the remaining processes immediately.

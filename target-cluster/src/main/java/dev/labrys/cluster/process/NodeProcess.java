@@ -105,7 +105,9 @@ final class NodeProcess implements MachineNode {
             .directory(data().toFile())
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.file().toFile()));
     memoryKills = countMemoryKills();
-    process = builder.start();
+    Process started = builder.start();
+    ProcessGuard.awaitStart(started);
+    process = started;
     isPaused = false;
     exits.markStarted();
     startTrimming();

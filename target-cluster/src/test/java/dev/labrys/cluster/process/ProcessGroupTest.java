@@ -4,16 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.host.ProcessGuard;
 import dev.labrys.cluster.host.ProcessStat;
+import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -153,6 +159,25 @@ final class ProcessGroupTest {
     runner.destroyForcibly().onExit().join();
 
     program.onExit().join();
+  }
+
+  /// A guard that is paused with its node would never end.
+  @RepeatedTest(10)
+  void pauseRightAfterTheStartSparesTheGuard() throws IOException {
+    List<String> command = List.of("sleep", "1000");
+    NodeProcess process = new NodeProcess(N1, folder, RunTag.next(), List.of());
+    process.start(new Launch(command, new TreeMap<>(), new Readiness.Line("READY")), command);
+    try {
+      process.pause();
+
+      assertThat(node().children())
+          .singleElement()
+          .matches(ProcessGuard::isGuard)
+          .extracting(Processes::state)
+          .isNotEqualTo("T");
+    } finally {
+      process.kill();
+    }
   }
 
   @Test
