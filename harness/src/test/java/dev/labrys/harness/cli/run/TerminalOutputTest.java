@@ -97,6 +97,19 @@ final class TerminalOutputTest {
   }
 
   @Test
+  void verdictSurvivesAPageThatCannotBeWritten() throws IOException {
+    labrys(STALE);
+    Path page = firstRun().path().resolve("report.html");
+    Files.delete(page);
+    Files.createDirectories(page.resolve("obstacle"));
+
+    CommandLineResult check = labrys("check " + firstRun().path());
+
+    assertThat(check.exitCode()).as("%s", check).isOne();
+    assertThat(check.out()).contains("the report could not be saved");
+  }
+
+  @Test
   void ownRunIsTrustedUntilItIsMovedOrEdited() throws IOException {
     labrys(STALE);
     RunFolder run = firstRun();
