@@ -383,8 +383,13 @@ public final class Replicas {
           case CLUSTER, PROBE, HASH ->
               step.succeeded() == 0 ? "it served no read" : "it failed %s reads".formatted(reads);
         };
-    return "%s%s: %s"
-        .formatted(problem, step.step() == AuditStep.TRANSFER ? "" : " for " + time, step.error());
+    String advice =
+        step.step() == AuditStep.LOCAL && step.succeeded() == 0
+            ? "; if it is a witness, it must answer 'fail no-state-machine'"
+            : "";
+    return "%s%s: %s%s"
+        .formatted(
+            problem, step.step() == AuditStep.TRANSFER ? "" : " for " + time, step.error(), advice);
   }
 
   /// Returns whether a step made no progress for a recovery bound, and neither a fault, a host
