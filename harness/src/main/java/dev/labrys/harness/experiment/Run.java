@@ -326,6 +326,10 @@ public final class Run {
     void run(FaultPlan plan, Connector connector, Runnable afterLoad)
         throws IOException, InterruptedException {
       LinkControl control = new LinkControl(cluster, timeline, recorder);
+      // The simulator carries all messages itself, and an existing cluster must keep a majority.
+      boolean hasControl =
+          !recorder.events().setup().has(Guarantee.EXACT_RECORD)
+              && experiment.cluster().running().isEmpty();
       ClientPool clients;
       try (monitor) {
         progress.step("testing");
@@ -339,7 +343,9 @@ public final class Run {
         }
         clients = connect(connector);
         try (clients) {
-          clients.onRequest(control::accept);
+          if (hasControl) {
+            clients.onRequest(control::accept);
+          }
           recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
           monitor.start();
           load(plan, clients);
@@ -349,10 +355,7 @@ public final class Run {
         Audit.Load load = new Audit.Load(clients, completions.get(), context::isStopped);
         new Audit(experiment, cluster, connector, recorder, timeline, clock, load).perform();
       }
-      // The simulator carries all messages itself, and an existing cluster must keep a majority.
-      if (!recorder.events().setup().has(Guarantee.EXACT_RECORD)
-          && experiment.cluster().running().isEmpty()
-          && !context.isStopped()) {
+      if (hasControl && !context.isStopped()) {
         progress.step("checking that the nodes can't bypass their links");
         control.perform(clients, connector);
       }
