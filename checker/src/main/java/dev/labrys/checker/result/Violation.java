@@ -11,12 +11,20 @@ import java.util.Locale;
 ///
 /// @param property the name of the property: `linearizable register`, `Election Safety`
 /// @param nodes the nodes involved, the one at fault first; empty if they are not known
+/// @param onsetNanos the time from which the cluster owed what it failed to do; for a violation
+///   without a duration, the same as `timeNanos`
 /// @param timeNanos the time since the start of the run at which the violation became certain
 /// @param evidence the observations that prove it: a sentence, and any further lines of detail
 /// @param place where in the code a node crashed or deadlocked, without line numbers; otherwise
 ///   empty
 public record Violation(
-    String property, Kind kind, List<String> nodes, long timeNanos, String evidence, String place) {
+    String property,
+    Kind kind,
+    List<String> nodes,
+    long onsetNanos,
+    long timeNanos,
+    String evidence,
+    String place) {
   /// Orders violations by kind, data loss first, and then by time.
   public static final Comparator<Violation> BY_SEVERITY =
       Comparator.comparing(Violation::kind).thenComparingLong(Violation::timeNanos);
@@ -34,7 +42,18 @@ public record Violation(
     nodes = List.copyOf(nodes);
   }
 
-  /// Creates a violation that is not a crash.
+  /// Creates a violation without a duration.
+  public Violation(
+      String property,
+      Kind kind,
+      List<String> nodes,
+      long timeNanos,
+      String evidence,
+      String place) {
+    this(property, kind, nodes, timeNanos, timeNanos, evidence, place);
+  }
+
+  /// Creates a violation without a duration that is not a crash.
   public Violation(
       String property, Kind kind, List<String> nodes, long timeNanos, String evidence) {
     this(property, kind, nodes, timeNanos, evidence, "");
@@ -129,6 +148,11 @@ public record Violation(
 
   /// The identity of a violation. Violations with equal ids are duplicates.
   public record Id(String property, Kind kind, String place) {}
+
+  /// Returns this violation with an earlier onset.
+  public Violation since(long nanos) {
+    return new Violation(property, kind, nodes, nanos, timeNanos, evidence, place);
+  }
 
   public Id id() {
     return new Id(property, kind, place);

@@ -110,6 +110,16 @@ final class TriageTest {
     assertThat(attribute().cause()).contains("b");
   }
 
+  @Test
+  void timeOfASymptomCountsBackFromTheOnset() {
+    original = violation(Violation.Kind.STALE_READ, 10).since(5 * SECOND);
+    probe("b", 1, 4);
+    replays.put(Set.of(), List.of(original));
+    replays.put(Set.of("b"), List.of());
+
+    assertThat(attribute().cause()).contains("b");
+  }
+
   @ParameterizedTest
   @CsvSource({"other, 1, 9", "b, 2, 9", "b, 1, 7", "b, 1, 11"})
   void cureWithoutTheConditionIsNoEvidence(String bug, int node, int second) {

@@ -17,7 +17,7 @@ import java.util.Set;
 /// One way in which runs show a known bug; see `docs/findings/folders.md`.
 ///
 /// @param entry describes the violation
-/// @param within how long before the violation the faulty condition must have occurred
+/// @param within how long before the onset of the violation the faulty condition must have occurred
 /// @param isOnAnyNode whether it may occur on a node that the violation does not name
 public record BugSymptom(
     BugFolder bug, KnownFinding entry, Optional<Duration> within, boolean isOnAnyNode) {
@@ -48,7 +48,7 @@ public record BugSymptom(
 
   /// Returns the earliest time at which the faulty condition counts as evidence.
   public long earliestNanos(Violation violation) {
-    return within.map(time -> violation.timeNanos() - time.toNanos()).orElse(0L);
+    return within.map(time -> violation.onsetNanos() - time.toNanos()).orElse(0L);
   }
 
   /// Returns whether the faulty condition, on this node and at this time, can explain a violation.

@@ -118,17 +118,18 @@ public final class AuditCheck {
     return new CheckResult.Violated(
         CHECKER,
         new Violation(
-            "final reads",
-            Violation.Kind.NO_RECOVERY,
-            List.of(),
-            step.nanos(),
-            "%s for %s with a healthy majority, from %s on (%s); the bound is %s"
-                .formatted(
-                    problem,
-                    Timed.seconds(step.nanos() - reads.progressNanos()),
-                    Timed.seconds(reads.progressNanos()),
-                    reads.error(),
-                    Timed.seconds(record.setup().recoveryNanos()))));
+                "final reads",
+                Violation.Kind.NO_RECOVERY,
+                List.of(),
+                step.nanos(),
+                "%s for %s with a healthy majority, from %s on (%s); the bound is %s"
+                    .formatted(
+                        problem,
+                        Timed.seconds(step.nanos() - reads.progressNanos()),
+                        Timed.seconds(reads.progressNanos()),
+                        reads.error(),
+                        Timed.seconds(record.setup().recoveryNanos())))
+            .since(reads.progressNanos()));
   }
 
   private static CheckResult result(Status status, String reason) {

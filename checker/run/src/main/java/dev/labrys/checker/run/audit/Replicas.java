@@ -202,12 +202,13 @@ public final class Replicas {
         .map(step ->
             judge(
                 new Violation(
-                    "replicas",
-                    Violation.Kind.STUCK_REPLICA,
-                    List.of(node),
-                    step.nanos(),
-                    "%s is healthy and connected to a majority, but %s"
-                        .formatted(node, describe(step))),
+                        "replicas",
+                        Violation.Kind.STUCK_REPLICA,
+                        List.of(node),
+                        step.nanos(),
+                        "%s is healthy and connected to a majority, but %s"
+                            .formatted(node, describe(step)))
+                    .since(step.entry().progressNanos()),
                 excuses.forViolation(node, step.nanos()),
                 List.of()));
   }

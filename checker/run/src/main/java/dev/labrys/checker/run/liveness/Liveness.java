@@ -218,7 +218,8 @@ public final class Liveness {
           kind.property,
           new CheckResult.Violated(
               CHECKER,
-              new Violation(kind.property, kind.violation, List.of(), proof.toNanos(), evidence)));
+              new Violation(kind.property, kind.violation, List.of(), proof.toNanos(), evidence)
+                  .since(debt.fromNanos)));
     }
   }
 
@@ -270,11 +271,12 @@ public final class Liveness {
             new CheckResult.Violated(
                 CHECKER,
                 new Violation(
-                    "requests",
-                    Violation.Kind.UNANSWERED_REQUEST,
-                    List.of(request.node()),
-                    pending.nanos(),
-                    evidence)));
+                        "requests",
+                        Violation.Kind.UNANSWERED_REQUEST,
+                        List.of(request.node()),
+                        pending.nanos(),
+                        evidence)
+                    .since(request.fromNanos())));
       }
     }
     return Optional.empty();
@@ -305,7 +307,8 @@ public final class Liveness {
               "restart",
               new CheckResult.Violated(
                   CHECKER,
-                  new Violation("restart", kind, List.of(node), timeout.nanos(), evidence)));
+                  new Violation("restart", kind, List.of(node), timeout.nanos(), evidence)
+                      .since(fromNanos)));
         } else if (stalls.leaveBound(fromNanos, timeout.nanos())) {
           // The node lacked its whole timeout, but other runs must not make up for this one.
           undecided.add(
