@@ -327,8 +327,8 @@ public final class RunReporter {
     Availability service = Availability.of(record.history().whole());
     long from = events.start(Entry.Phase.LOAD).orElse(0);
     long bound = record.setup().recoveryNanos();
-    List<Window> all =
-        new Health(events).windows(from, events.loadEndNanos(), events.setup().electionNanos());
+    Health health = new Health(events);
+    List<Window> all = health.windows(from, events.loadEndNanos(), events.setup().electionNanos());
     List<RunReport.Window> windows = new ArrayList<>();
     Map<Integer, RunReport.Recovery> recoveries = new TreeMap<>();
     NavigableMap<Long, Integer> changes = changes(events.faults());
@@ -372,7 +372,8 @@ public final class RunReporter {
         service.outages(from, events.loadEndNanos()),
         List.copyOf(recoveries.values()),
         bound,
-        windows);
+        windows,
+        health.judgedNanos(_ -> true));
   }
 
   /// Returns the times at which faults began or ended, each with the position of its fault.

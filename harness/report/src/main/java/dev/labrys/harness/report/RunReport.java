@@ -284,8 +284,13 @@ public record RunReport(
   /// @param outages the long intervals without a successful operation, in time order
   /// @param recoveries the recovery times after faults
   /// @param boundNanos the maximum acceptable recovery time, or [#NEVER] if there is no bound
+  /// @param judgedNanos the time for which the bound applied, without stalls of the host
   public record Availability(
-      List<Interval> outages, List<Recovery> recoveries, long boundNanos, List<Window> windows) {
+      List<Interval> outages,
+      List<Recovery> recoveries,
+      long boundNanos,
+      List<Window> windows,
+      long judgedNanos) {
 
     public Availability {
       outages = List.copyOf(outages);

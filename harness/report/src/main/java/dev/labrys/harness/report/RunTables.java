@@ -175,17 +175,12 @@ record RunTables(RunReport report) {
     if (measured.boundNanos() == RunReport.NEVER) {
       return "none set";
     }
-    long judgedNanos =
-        measured.windows().stream()
-            .filter(RunReport.Window::isJudged)
-            .mapToLong(window -> window.interval().nanos())
-            .sum();
     boolean isViolated =
         report.violations().stream().anyMatch(violation -> violation.kind().isLiveness());
     return duration(measured.boundNanos())
         + (isViolated
             ? " <span class=\"pill invalid\">exceeded</span>"
-            : ", applied to " + Seconds.format(judgedNanos, 1) + " of the run");
+            : ", applied to " + Seconds.format(measured.judgedNanos(), 1) + " of the run");
   }
 
   private String stalls() {

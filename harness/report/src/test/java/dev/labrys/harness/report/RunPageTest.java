@@ -57,7 +57,7 @@ final class RunPageTest {
         .contains("<li>4 faults hit.</li>", "<dt>Seed</dt><dd>4711</dd>")
         .contains("2026-03-01 10:15:00 UTC", "5 nodes, processes")
         .contains("<dt>Slowest recovery</dt><dd>731 ms after <code>kill(majority)</code></dd>")
-        .contains("10 s, applied to 10.5 s of the run");
+        .contains("10 s, applied to 10.2 s of the run");
   }
 
   @ParameterizedTest

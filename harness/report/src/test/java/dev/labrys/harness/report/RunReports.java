@@ -106,7 +106,7 @@ final class RunReports {
         List.of(),
         List.of(),
         List.of(),
-        new Availability(List.of(), List.of(), RunReport.NEVER, List.of()),
+        new Availability(List.of(), List.of(), RunReport.NEVER, List.of(), 0),
         new Stalls(0, List.of()),
         new Setup(List.of(), List.of(), List.of()),
         List.of(),
@@ -146,7 +146,7 @@ final class RunReports {
                     new LogLine(2_000_000, Level.INFO, text)))),
         List.of(new LeaderTerm(text, 1, new Interval(0, 4_000_000))),
         new Availability(
-            List.of(new Interval(100, 200)), List.of(new Recovery(0, 100)), 1_000, List.of()),
+            List.of(new Interval(100, 200)), List.of(new Recovery(0, 100)), 1_000, List.of(), 0),
         new Stalls(5, List.of(new Interval(300, 500))),
         new Setup(List.of(setting), List.of(setting), List.of(text)),
         List.of(),
@@ -178,7 +178,7 @@ final class RunReports {
         List.of(),
         report.nodes(),
         report.leaderTerms(),
-        new Availability(List.of(), List.of(), 10 * SECOND, List.of()),
+        new Availability(List.of(), List.of(), 10 * SECOND, List.of(), 0),
         new Stalls(0, List.of()),
         report.setup(),
         List.of(),
@@ -280,7 +280,8 @@ final class RunReports {
                 new Recovery(2, 95_000_000),
                 new Recovery(3, 301_000_000)),
             10 * SECOND,
-            List.of(new RunReport.Window(interval(190, 295), true, 301_000_000))),
+            List.of(new RunReport.Window(interval(190, 295), true, 301_000_000)),
+            10_200_000_000L),
         new Stalls(412_000_000, List.of(interval(255, 259))),
         new Setup(
             List.of(
