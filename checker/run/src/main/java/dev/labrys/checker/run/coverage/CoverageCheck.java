@@ -153,13 +153,26 @@ public final class CoverageCheck {
                     : CheckResult.count(terms, "term") + " had a leader"));
   }
 
-  /// Returns whether the faults should have caused an election. A single node has no failover to
+  /// Returns whether the faults should have caused an election. A sole voter has no failover to
   /// test. It may lead again after a restart without a new term.
   private boolean expectsElection(List<RecordedFault> faults) {
+    boolean hasRestart = faults.stream().anyMatch(fault -> fault.has(FaultEffect.STOPS_PROCESS));
     return record.setup().faultSource() == Setup.FaultSource.NEMESIS
-        && faults.stream().anyMatch(fault -> fault.has(FaultEffect.MAY_DEPOSE_LEADER))
-        && (record.setup().nodes().size() > 1
-            || faults.stream().noneMatch(fault -> fault.has(FaultEffect.STOPS_PROCESS)));
+        && faults.stream()
+            .filter(fault -> fault.has(FaultEffect.MAY_DEPOSE_LEADER))
+            .anyMatch(fault -> !hasRestart || countVoters(faults, fault.startNanos()) > 1);
+  }
+
+  /// Returns the number of nodes whose membership no fault was changing at a time.
+  private long countVoters(List<RecordedFault> faults, long nanos) {
+    List<RecordedFault> changes =
+        faults.stream()
+            .filter(
+                fault -> fault.has(FaultEffect.CHANGES_MEMBERSHIP) && fault.overlaps(nanos, nanos))
+            .toList();
+    return record.setup().nodes().stream()
+        .filter(node -> changes.stream().noneMatch(change -> change.targets(node)))
+        .count();
   }
 
   /// Returns the number of operations that overlapped a fault. This avoids comparing all pairs,
