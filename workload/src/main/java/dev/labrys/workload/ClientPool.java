@@ -229,11 +229,12 @@ public final class ClientPool implements AutoCloseable {
     observer = observer.andThen(consumer);
   }
 
-  /// Takes an action like `example` from the generator, for another pool to perform.
-  public synchronized Optional<Action> drawLike(Request example) {
+  /// Takes an action like `example` from the generator, for another pool to perform. If the
+  /// generator has none, this returns the action of `example`.
+  public synchronized Action drawLike(Request example) {
     Optional<Generator.Act> act = generator.retry(action(example), context(0), random);
     act.ifPresent(drawn -> generator = drawn.rest());
-    return act.map(Generator.Act::action);
+    return act.map(Generator.Act::action).orElse(action(example));
   }
 
   private static Action action(Request request) {

@@ -1,7 +1,6 @@
 package dev.labrys.harness.experiment;
 
 import dev.labrys.checker.run.coverage.FaultCoverage;
-import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
@@ -15,31 +14,54 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Request;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecorder;
+import dev.labrys.history.record.Setup;
 import dev.labrys.workload.ClientPool;
+import dev.labrys.workload.Context;
 import dev.labrys.workload.Generator;
 import dev.labrys.workload.OperationRecorder;
+import dev.labrys.workload.Pace;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
 
 /// The control for the network faults of a real run: while all links between the nodes are cut, no
 /// write may succeed. Traffic on a link does not show that a fault on it worked, because nodes may
 /// join or gossip through the proxies, and replicate through addresses of their own.
 ///
+/// Writes can also fail for other reasons, such as a comparison that does not match. So the control
+/// sends a steady stream of them to all nodes, and cuts the links only once several have succeeded.
+/// It then waits for as long as those took, and for another election timeout.
+///
 /// The control follows the audit, so it does not disturb the test, and its writes are not part of
 /// the history.
 final class LinkControl {
+  /// The number of writes that must succeed before the cut.
+  private static final int MIN_WRITES = 3;
+
+  private static final int WRITES_PER_SECOND = 100;
+  private static final Duration STEP = Duration.ofMillis(10);
+
   private final Cluster cluster;
   private final Timeline timeline;
   private final RunRecorder recorder;
 
   /// The last request of each model and function that has changed the state.
   private final Map<List<String>, Request> examples = new ConcurrentHashMap<>();
+
+  /// The number of writes of the control that have changed the state.
+  private final AtomicInteger writes = new AtomicInteger();
+
+  /// The time at which the latest of those writes was sent.
+  private final AtomicLong lastWriteNanos = new AtomicLong();
 
   LinkControl(Cluster cluster, Timeline timeline, RunRecorder recorder) {
     this.cluster = cluster;
@@ -76,48 +98,58 @@ final class LinkControl {
     List<NodeId> nodes =
         cluster.nodes().stream().filter(node -> !events.isRetired(node.name())).toList();
     if (nodes.size() < 2
+        || examples.isEmpty()
         || !cluster.capabilities().has(Capability.CUT_LINKS)
         || !FaultCoverage.countsFaultBetweenNodes(events)) {
       return;
     }
-    // Each kind of write goes to each node, and has a client of its own.
-    List<NodeId> receivers = examples.values().stream().flatMap(_ -> nodes.stream()).toList();
-    List<Action> writes =
-        examples.values().stream()
-            .flatMap(example -> nodes.stream().flatMap(_ -> load.drawLike(example).stream()))
-            .toList();
-    if (writes.isEmpty()) {
-      return;
-    }
-    long latencyNanos =
-        examples.values().stream()
-            .mapToLong(example -> example.interval().toNanos() - example.interval().fromNanos())
-            .max()
-            .orElseThrow();
     OperationRecorder unrecorded =
         new OperationRecorder(Recorder.to(_ -> {}, timeline::nowNanos), false);
     try (ClientPool pool =
-        connector.connect(receivers, Client.Routing.OWN_NODE, unrecorded, (_, _, _) -> {})) {
-      recorder.record(
-          new Entry.AllLinksCut(
-              succeedsWhileCut(pool, writes, events.setup().electionNanos() + latencyNanos)));
+        connector.connect(nodes, Client.Routing.OWN_NODE, unrecorded, (_, _, _) -> {})) {
+      pool.onRequest(request -> {
+        if (request.hasChangedState()) {
+          lastWriteNanos.accumulateAndGet(request.interval().fromNanos(), Math::max);
+          writes.incrementAndGet();
+        }
+      });
+      Generator stream = new Writes(load, List.copyOf(examples.values()));
+      var _ = pool.run(stream.paced(Pace.fixed(WRITES_PER_SECOND)), new SplittableRandom(0));
+      recorder.record(new Entry.LinksTested(test(events.setup())));
     }
   }
 
-  private boolean succeedsWhileCut(ClientPool pool, List<Action> writes, long waitNanos)
-      throws IOException, InterruptedException {
-    CountDownLatch success = new CountDownLatch(1);
-    pool.onRequest(request -> {
-      if (request.hasChangedState()) {
-        success.countDown();
-      }
-    });
+  private Entry.LinkTest test(Setup setup) throws IOException, InterruptedException {
+    long startNanos = timeline.nowNanos();
+    if (!await(() -> writes.get() >= MIN_WRITES, setup.recoveryNanos())) {
+      return Entry.LinkTest.UNDECIDED;
+    }
+    long waitNanos = timeline.nowNanos() - startNanos + setup.electionNanos();
     try {
       cluster.network(isolating(cluster.nodes(), cluster));
-      var _ = pool.run(Generator.each(writes), () -> 0);
-      return success.await(waitNanos, TimeUnit.NANOSECONDS);
+      long cutNanos = timeline.nowNanos();
+      return await(() -> lastWriteNanos.get() > cutNanos, waitNanos)
+          ? Entry.LinkTest.BYPASSED
+          : Entry.LinkTest.NEEDED;
     } finally {
       cluster.network(Map.of());
+    }
+  }
+
+  /// Waits for `condition`. It counts steps instead of reading the clock, so that a stall of the
+  /// host does not use up the time.
+  private static boolean await(BooleanSupplier condition, long nanos) throws InterruptedException {
+    for (long waited = 0; waited < nanos && !condition.getAsBoolean(); waited += STEP.toNanos()) {
+      Thread.sleep(STEP);
+    }
+    return condition.getAsBoolean();
+  }
+
+  /// An endless series of new writes, each like one of the examples.
+  private record Writes(ClientPool load, List<Request> examples) implements Generator {
+    @Override
+    public Choice next(Context context, RandomGenerator random) {
+      return new Act(load.drawLike(examples.get(random.nextInt(examples.size()))), this);
     }
   }
 }

@@ -250,9 +250,19 @@ public sealed interface Entry {
   /// The audit has attempted all its steps.
   record AuditEnded() implements Entry {}
 
-  /// After the audit, all links between the nodes were cut for a while, and each node was sent
-  /// writes.
-  record AllLinksCut(boolean hasWriteSucceeded) implements Entry {}
+  /// After the audit, each node was sent writes, first with healthy links, and then with all links
+  /// between the nodes cut.
+  record LinksTested(LinkTest result) implements Entry {}
+
+  /// Whether writes need the links between the nodes.
+  enum LinkTest {
+    /// Writes succeeded until the links were cut.
+    NEEDED,
+    /// A write succeeded while the links were cut.
+    BYPASSED,
+    /// Too few writes succeeded even with healthy links.
+    UNDECIDED
+  }
 
   /// The last hash that a node has reported to the audit.
   record Hashed(String node, ReplicaHash hash) implements Entry {}

@@ -116,7 +116,7 @@ final class RunRecordTest {
               Value.sequence(Value.keyword("r"), Value.of("a")),
               Value.set(List.of(Value.of(2)))),
           new Entry.AuditEnded(),
-          new Entry.AllLinksCut(true),
+          new Entry.LinksTested(Entry.LinkTest.BYPASSED),
           new Entry.StartTimedOut("n1", 0),
           new Entry.MinorityLossPlanned(),
           new Entry.FaultsRequired(List.of("kill")),

@@ -54,6 +54,31 @@ final class RunCheckTest {
         .containsOnly(Status.VALID);
   }
 
+  @ParameterizedTest
+  @CsvSource({"NEEDED, VALID", "BYPASSED, INCONCLUSIVE", "UNDECIDED, VACUOUS"})
+  void passesOnlyIfWritesNeedTheLinks(Entry.LinkTest result, Status expected) {
+    recordValidRun();
+    run.record(new Entry.LinksTested(result));
+
+    assertThat(run.check().conclusion().status()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n2 n3 n4 n5, VALID", "n3 n4 n5, VACUOUS"})
+  void restartedLeaderMayStayOnlyIfItIsTheSoleVoter(String demoted, Status expected) {
+    run.leader("n1", 1);
+    run.serveUntil(5);
+    for (String node : demoted.split(" ", -1)) {
+      run.inject(node, FaultEffect.CHANGES_MEMBERSHIP, FaultEffect.MAKES_LEARNER);
+    }
+    run.heal(run.inject("n1", FaultEffect.MAY_DEPOSE_LEADER, FaultEffect.STOPS_PROCESS));
+    run.serveUntil(15);
+    run.audit();
+    run.finish();
+
+    assertThat(run.result("coverage").status()).isEqualTo(expected);
+  }
+
   @Test
   void isInconclusiveAfterDeviation() {
     recordValidRun();

@@ -1,5 +1,6 @@
 package dev.labrys.checker.run.coverage;
 
+import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
@@ -56,19 +57,33 @@ final class FaultLeaks {
                 .flatMap(
                     fault -> findAnswerWhilePaused(fault).or(() -> findLeakingCut(fault)).stream())
                 .findFirst())
-        .or(this::findWriteWhileAllCut);
+        .or(this::checkLinkTest);
   }
 
-  private Optional<CheckResult> findWriteWhileAllCut() {
-    return record.events().entries(Entry.AllLinksCut.class).stream()
-        .filter(Entry.AllLinksCut::hasWriteSucceeded)
+  private Optional<CheckResult> checkLinkTest() {
+    return record.events().entries(Entry.LinksTested.class).stream()
         .findFirst()
-        .map(_ ->
-            anomaly(
-                "write acknowledged while all links were cut",
-                "a write succeeded while all links between the nodes were cut, after the audit:"
-                    + " either their traffic bypasses those links (try 'addresses: ip' in the"
-                    + " system file), or a node acknowledges writes without a quorum"));
+        .flatMap(test ->
+            switch (test.result()) {
+              case NEEDED -> Optional.empty();
+              case BYPASSED ->
+                  Optional.of(
+                      anomaly(
+                          "write acknowledged while all links were cut",
+                          "a write succeeded while all links between the nodes were cut, after the"
+                              + " audit: either their traffic bypasses those links (try 'addresses:"
+                              + " ip' in the system file), or a node acknowledges writes without a"
+                              + " quorum"));
+              case UNDECIDED ->
+                  Optional.of(
+                      new CheckResult.StatusOnly(
+                          FaultCoverage.CHECKER,
+                          Status.VACUOUS,
+                          "links not tested",
+                          "too few writes succeeded after the audit to test whether the nodes"
+                              + " bypass their links, so the network faults may have had no"
+                              + " effect"));
+            });
   }
 
   private Optional<CheckResult> findWriteWhileAllHalted() {
