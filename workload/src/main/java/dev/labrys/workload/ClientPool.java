@@ -207,16 +207,26 @@ public final class ClientPool implements AutoCloseable {
   ///   is pending; it completes exceptionally if anything other than a client fails
   /// @throws IllegalStateException if the previous load is still running
   public synchronized CompletableFuture<Void> run(Generator load, RandomGenerator loadRandom) {
+    return run(load, loadRandom, timeline.nowNanos());
+  }
+
+  private CompletableFuture<Void> run(Generator load, RandomGenerator loadRandom, long startNanos) {
     if (!completion.isDone()) {
       throw new IllegalStateException("the previous load is still running");
     }
     completion = new CompletableFuture<>();
     generator = load;
     random = loadRandom;
-    originNanos = timeline.nowNanos();
+    originNanos = startNanos;
     isStopped = false;
     assign();
     return completion;
+  }
+
+  /// Continues the load at which `previous` has stopped, at another pace. Both pools must have the
+  /// same number of clients.
+  public synchronized CompletableFuture<Void> resume(ClientPool previous, Pace pace) {
+    return run(previous.generator.unpaced().paced(pace), previous.random, previous.originNanos);
   }
 
   /// Returns the final reads for all actions executed so far. See [Generator#finalReads].
@@ -227,14 +237,6 @@ public final class ClientPool implements AutoCloseable {
   /// Passes each later operation to `consumer` when it ends, on the thread of its client.
   public synchronized void onRequest(Consumer<Request> consumer) {
     observer = observer.andThen(consumer);
-  }
-
-  /// Takes an action like `example` from the generator, for another pool to perform. If the
-  /// generator has none, this returns the action of `example`.
-  public synchronized Action drawLike(Request example) {
-    Optional<Generator.Act> act = generator.retry(action(example), context(0), random);
-    act.ifPresent(drawn -> generator = drawn.rest());
-    return act.map(Generator.Act::action).orElse(action(example));
   }
 
   private static Action action(Request request) {

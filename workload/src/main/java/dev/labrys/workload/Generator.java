@@ -164,6 +164,11 @@ public interface Generator {
     return new Paced(pace, 0, this);
   }
 
+  /// Returns this generator without the limit of [#paced], if that was applied last.
+  default Generator unpaced() {
+    return this;
+  }
+
   /// Returns a generator that allows at most `busy` concurrent operations.
   default Generator atMost(int busy) {
     if (busy < 1) {

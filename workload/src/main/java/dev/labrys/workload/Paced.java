@@ -31,6 +31,11 @@ record Paced(Pace pace, long dueNanos, Generator source) implements Generator {
   }
 
   @Override
+  public Generator unpaced() {
+    return source;
+  }
+
+  @Override
   public Generator finalReads() {
     return source.finalReads();
   }

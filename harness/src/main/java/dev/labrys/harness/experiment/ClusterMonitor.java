@@ -139,7 +139,8 @@ final class ClusterMonitor implements AutoCloseable {
     return watches.computeIfAbsent(node, _ -> new Watch());
   }
 
-  private void recordFailures(NodeId node) {
+  /// Records the exits and logged crashes of a node that are not yet recorded, even after [#close].
+  void recordFailures(NodeId node) {
     if (!(cluster instanceof Cluster.Supervised supervised)) {
       return;
     }

@@ -2,60 +2,52 @@ package dev.labrys.harness.experiment;
 
 import dev.labrys.checker.run.coverage.FaultCoverage;
 import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
-import dev.labrys.harness.experiment.audit.Connector;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.history.record.Entry;
-import dev.labrys.history.record.Request;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.Setup;
 import dev.labrys.workload.ClientPool;
-import dev.labrys.workload.Context;
-import dev.labrys.workload.Generator;
 import dev.labrys.workload.OperationRecorder;
 import dev.labrys.workload.Pace;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.random.RandomGenerator;
+import java.util.function.Function;
 
 /// The control for the network faults of a real run: while all links between the nodes are cut, no
 /// write may succeed. Traffic on a link does not show that a fault on it worked, because nodes may
 /// join or gossip through the proxies, and replicate through addresses of their own.
 ///
 /// Writes can also fail for other reasons, such as a comparison that does not match. So the control
-/// sends a steady stream of them to all nodes, and cuts the links only once several have succeeded.
-/// It then waits for as long as those took, and for another election timeout.
+/// resumes the load, and cuts the links only once several writes have succeeded. It then waits for
+/// as long as those took, and for another election timeout.
 ///
-/// The control follows the audit, so it does not disturb the test, and its writes are not part of
+/// The control follows the audit, so it does not disturb the test, and its requests are not part of
 /// the history.
 final class LinkControl {
   /// The number of writes that must succeed before the cut.
-  private static final int MIN_WRITES = 3;
+  private static final int MIN_WRITES = 5;
 
-  private static final int WRITES_PER_SECOND = 100;
+  /// The longest wait for each of those writes, in recovery bounds.
+  private static final int MAX_BOUNDS = 3;
+
+  private static final int REQUESTS_PER_SECOND = 200;
   private static final Duration STEP = Duration.ofMillis(10);
 
   private final Cluster cluster;
   private final Timeline timeline;
   private final RunRecorder recorder;
-
-  /// The last request of each model and function that has changed the state.
-  private final Map<List<String>, Request> examples = new ConcurrentHashMap<>();
 
   /// The number of writes of the control that have changed the state.
   private final AtomicInteger writes = new AtomicInteger();
@@ -83,46 +75,39 @@ final class LinkControl {
     return links;
   }
 
-  /// Observes a request of the load. Thread-safe.
-  void accept(Request request) {
-    if (request.hasChangedState()) {
-      examples.put(List.of(request.model(), request.function()), request);
-    }
-  }
-
   /// Performs the control, if the run relies on a fault between nodes.
   ///
-  /// @param load the clients of the load, whose generator supplies new writes
-  void perform(ClientPool load, Connector connector) throws IOException, InterruptedException {
+  /// @param load the clients of the load, which have stopped
+  /// @param connect opens clients like those, which record with the given recorder
+  void perform(ClientPool load, Function<OperationRecorder, ClientPool> connect)
+      throws IOException, InterruptedException {
     RunEvents events = recorder.events();
-    List<NodeId> nodes =
-        cluster.nodes().stream().filter(node -> !events.isRetired(node.name())).toList();
-    if (nodes.size() < 2
-        || examples.isEmpty()
+    if (cluster.nodes().stream().filter(node -> !events.isRetired(node.name())).count() < 2
         || !cluster.capabilities().has(Capability.CUT_LINKS)
         || !FaultCoverage.countsFaultBetweenNodes(events)) {
       return;
     }
     OperationRecorder unrecorded =
         new OperationRecorder(Recorder.to(_ -> {}, timeline::nowNanos), false);
-    try (ClientPool pool =
-        connector.connect(nodes, Client.Routing.OWN_NODE, unrecorded, (_, _, _) -> {})) {
+    try (ClientPool pool = connect.apply(unrecorded)) {
       pool.onRequest(request -> {
         if (request.hasChangedState()) {
           lastWriteNanos.accumulateAndGet(request.interval().fromNanos(), Math::max);
           writes.incrementAndGet();
         }
       });
-      Generator stream = new Writes(load, List.copyOf(examples.values()));
-      var _ = pool.run(stream.paced(Pace.fixed(WRITES_PER_SECOND)), new SplittableRandom(0));
+      var _ = pool.resume(load, Pace.fixed(REQUESTS_PER_SECOND));
       recorder.record(new Entry.LinksTested(test(events.setup())));
     }
   }
 
   private Entry.LinkTest test(Setup setup) throws IOException, InterruptedException {
     long startNanos = timeline.nowNanos();
-    if (!await(() -> writes.get() >= MIN_WRITES, setup.recoveryNanos())) {
-      return Entry.LinkTest.UNDECIDED;
+    while (writes.get() < MIN_WRITES) {
+      int before = writes.get();
+      if (!await(() -> writes.get() > before, MAX_BOUNDS * setup.recoveryNanos())) {
+        return Entry.LinkTest.UNDECIDED;
+      }
     }
     long waitNanos = timeline.nowNanos() - startNanos + setup.electionNanos();
     try {
@@ -143,13 +128,5 @@ final class LinkControl {
       Thread.sleep(STEP);
     }
     return condition.getAsBoolean();
-  }
-
-  /// An endless series of new writes, each like one of the examples.
-  private record Writes(ClientPool load, List<Request> examples) implements Generator {
-    @Override
-    public Choice next(Context context, RandomGenerator random) {
-      return new Act(load.drawLike(examples.get(random.nextInt(examples.size()))), this);
-    }
   }
 }

@@ -325,11 +325,6 @@ public final class Run {
     /// Performs all phases, and calls `afterLoad` when the clients have stopped.
     void run(FaultPlan plan, Connector connector, Runnable afterLoad)
         throws IOException, InterruptedException {
-      LinkControl control = new LinkControl(cluster, timeline, recorder);
-      // The simulator carries all messages itself, and an existing cluster must keep a majority.
-      boolean hasControl =
-          !recorder.events().setup().has(Guarantee.EXACT_RECORD)
-              && experiment.cluster().running().isEmpty();
       ClientPool clients;
       try (monitor) {
         progress.step("testing");
@@ -343,9 +338,6 @@ public final class Run {
         }
         clients = connect(connector);
         try (clients) {
-          if (hasControl) {
-            clients.onRequest(control::accept);
-          }
           recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
           monitor.start();
           load(plan, clients);
@@ -355,20 +347,32 @@ public final class Run {
         Audit.Load load = new Audit.Load(clients, completions.get(), context::isStopped);
         new Audit(experiment, cluster, connector, recorder, timeline, clock, load).perform();
       }
-      if (hasControl && !context.isStopped()) {
+      // The simulator carries all messages itself, and an existing cluster must keep a majority.
+      if (!recorder.events().setup().has(Guarantee.EXACT_RECORD)
+          && experiment.cluster().running().isEmpty()
+          && !context.isStopped()) {
         progress.step("checking that the nodes can't bypass their links");
-        control.perform(clients, connector);
+        new LinkControl(cluster, timeline, recorder)
+            .perform(
+                clients,
+                unrecorded ->
+                    connector.connect(
+                        ownNodes(), experiment.load().routing(), unrecorded, (_, _, _) -> {}));
+        nodes.forEach(monitor::recordFailures);
       }
     }
 
     /// Assigns nodes to clients round-robin. A client keeps its node when its process number
     /// changes.
+    private List<NodeId> ownNodes() {
+      return IntStream.range(0, experiment.load().clients())
+          .mapToObj(client -> nodes.get(client % nodes.size()))
+          .toList();
+    }
+
     private ClientPool connect(Connector connector) {
       Experiment.Load load = experiment.load();
-      List<NodeId> own =
-          IntStream.range(0, load.clients())
-              .mapToObj(client -> nodes.get(client % nodes.size()))
-              .toList();
+      List<NodeId> own = ownNodes();
       List<String> contacted =
           switch (load.routing()) {
             case LEADER -> List.of();

@@ -250,8 +250,8 @@ public sealed interface Entry {
   /// The audit has attempted all its steps.
   record AuditEnded() implements Entry {}
 
-  /// After the audit, each node was sent writes, first with healthy links, and then with all links
-  /// between the nodes cut.
+  /// After the audit, the load was resumed without being recorded, first with healthy links, and
+  /// then with all links between the nodes cut.
   record LinksTested(LinkTest result) implements Entry {}
 
   /// Whether writes need the links between the nodes.
@@ -260,7 +260,7 @@ public sealed interface Entry {
     NEEDED,
     /// A write succeeded while the links were cut.
     BYPASSED,
-    /// Too few writes succeeded even with healthy links.
+    /// Writes did not succeed even with healthy links.
     UNDECIDED
   }
 

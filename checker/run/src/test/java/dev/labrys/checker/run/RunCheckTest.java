@@ -55,12 +55,18 @@ final class RunCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"NEEDED, VALID", "BYPASSED, INCONCLUSIVE", "UNDECIDED, VACUOUS"})
-  void passesOnlyIfWritesNeedTheLinks(Entry.LinkTest result, Status expected) {
+  @CsvSource({
+    "NEEDED, 0, VALID",
+    "BYPASSED, 0, INCONCLUSIVE",
+    "UNDECIDED, 0, INCONCLUSIVE",
+    "UNDECIDED, 59, VACUOUS"
+  })
+  void passesOnlyIfWritesNeedTheLinks(Entry.LinkTest result, int stalledSeconds, Status expected) {
     recordValidRun();
-    run.record(new Entry.LinksTested(result));
+    run.stall(run.nanos() / 1e9, stalledSeconds);
+    run.after(60).record(new Entry.LinksTested(result));
 
-    assertThat(run.check().conclusion().status()).isEqualTo(expected);
+    assertThat(run.result("faults").status()).isEqualTo(expected);
   }
 
   @ParameterizedTest

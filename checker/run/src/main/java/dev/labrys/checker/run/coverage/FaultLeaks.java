@@ -2,6 +2,7 @@ package dev.labrys.checker.run.coverage;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.run.liveness.Health;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
@@ -61,10 +62,10 @@ final class FaultLeaks {
   }
 
   private Optional<CheckResult> checkLinkTest() {
-    return record.events().entries(Entry.LinksTested.class).stream()
+    return record.events().all(Entry.LinksTested.class).stream()
         .findFirst()
         .flatMap(test ->
-            switch (test.result()) {
+            switch (test.entry().result()) {
               case NEEDED -> Optional.empty();
               case BYPASSED ->
                   Optional.of(
@@ -74,16 +75,24 @@ final class FaultLeaks {
                               + " audit: either their traffic bypasses those links (try 'addresses:"
                               + " ip' in the system file), or a node acknowledges writes without a"
                               + " quorum"));
-              case UNDECIDED ->
-                  Optional.of(
-                      new CheckResult.StatusOnly(
-                          FaultCoverage.CHECKER,
-                          Status.VACUOUS,
-                          "links not tested",
-                          "too few writes succeeded after the audit to test whether the nodes"
-                              + " bypass their links, so the network faults may have had no"
-                              + " effect"));
+              case UNDECIDED -> Optional.of(untestedLinks(test.nanos()));
             });
+  }
+
+  /// Other runs must not make up for one whose cluster was healthy, and yet served no write.
+  private CheckResult untestedLinks(long nanos) {
+    String reason =
+        "writes stopped succeeding after the audit, so it is not known whether the nodes bypass"
+            + " their links";
+    long fromNanos =
+        record.events().all(Entry.AuditEnded.class).stream()
+            .mapToLong(Timed::nanos)
+            .max()
+            .orElse(nanos);
+    return new Health(record.events()).hadBound(fromNanos, nanos, _ -> true)
+        ? anomaly("no write after the audit", reason)
+        : new CheckResult.StatusOnly(
+            FaultCoverage.CHECKER, Status.VACUOUS, "links not tested", reason);
   }
 
   private Optional<CheckResult> findWriteWhileAllHalted() {
