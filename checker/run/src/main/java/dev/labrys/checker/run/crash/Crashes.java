@@ -228,7 +228,7 @@ public final class Crashes {
                     toSingleLine(exit.output()))
             + causes(exit.output());
     String node = exited.entry().node();
-    if (EXTERNAL_SIGNALS.contains(code) || (exit.code().isEmpty() && !isCrash)) {
+    if (EXTERNAL_SIGNALS.contains(code)) {
       return CheckResult.StatusOnly.ofHost("crash", "node stopped from outside", evidence);
     }
     if (isResourceExhaustion) {

@@ -248,6 +248,16 @@ final class CrashesTest {
     assertThat(verdicts()).containsExactly(verdict);
   }
 
+  @Test
+  void blamesNodeForShortageEvenIfItsContainerWasRestarted() {
+    String output = "fatal error: out of memory";
+    run.at(20)
+        .record(new Entry.Exited("n1", new UnexpectedExit(OptionalInt.empty(), false, output, 0)));
+    run.finish();
+
+    assertThat(verdicts()).containsExactly("limits INVALID");
+  }
+
   @ParameterizedTest
   @CsvSource({"INPUTS, LIVELOCK", "STEP_TIME, HANG", "TIMERS, RESOURCE_EXHAUSTION"})
   void reportsExceededLimit(Limit limit, Violation.Kind kind) {
