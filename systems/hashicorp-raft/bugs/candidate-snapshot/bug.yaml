@@ -6,4 +6,4 @@ upstream:
   status: no-report-found
   searched: 2026-12-29
 symptoms:
-  - {finding: no-recovery, set: {pre-vote: "true"}, within: 8s}
+  - {finding: no-recovery, set: {pre-vote: "true"}, within: 2s}

@@ -10,5 +10,5 @@ upstream:
     "#86": https://github.com/hashicorp/raft/issues/86
     "#205": https://github.com/hashicorp/raft/issues/205
 symptoms:
-  - {finding: stuck-replica, within: 12s}
-  - {finding: no-recovery, within: 12s}
+  - {finding: stuck-replica, within: 2s}
+  - {finding: no-recovery, within: 2s}

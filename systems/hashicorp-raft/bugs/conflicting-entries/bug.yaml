@@ -12,5 +12,5 @@ upstream:
     PR 735: https://github.com/hashicorp/raft/pull/735
 symptoms:
   - {finding: log-matching, within: 1s}
-  - {finding: stuck-replica, within: 5s}
-  - {finding: no-recovery, within: 5s}
+  - {finding: stuck-replica, within: 2s}
+  - {finding: no-recovery, within: 2s}

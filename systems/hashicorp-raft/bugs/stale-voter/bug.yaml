@@ -8,4 +8,4 @@ upstream:
   links:
     prince776: https://github.com/prince776/raft/blob/e505a410853218349af47b724698252b3be04bda/DST.md
 symptoms:
-  - {finding: no-recovery, within: 8s}
+  - {finding: no-recovery, within: 2s}

@@ -8,6 +8,6 @@ upstream:
   links:
     "#696": https://github.com/hashicorp/raft/issues/696
 symptoms:
-  - {finding: no-recovery, within: 10s}
+  - {finding: no-recovery, within: 2s}
   # The audit transfers the leadership too.
-  - {finding: stuck-replica, within: 10s}
+  - {finding: stuck-replica, within: 2s}

@@ -7,4 +7,4 @@ upstream:
   status: no-report-found
   searched: 2026-12-30
 symptoms:
-  - {finding: no-recovery, within: 12s}
+  - {finding: no-recovery, within: 8s}

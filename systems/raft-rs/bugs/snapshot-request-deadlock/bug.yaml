@@ -9,5 +9,5 @@ upstream:
   links:
     "in part #498": https://github.com/tikv/raft-rs/issues/498
 symptoms:
-  - {finding: no-recovery, set: {request-snapshots: "true"}, within: 12s}
-  - {finding: stuck-replica, set: {request-snapshots: "true"}, within: 12s, node: any}
+  - {finding: no-recovery, set: {request-snapshots: "true"}, within: 8s}
+  - {finding: stuck-replica, set: {request-snapshots: "true"}, within: 8s, node: any}
