@@ -3,8 +3,10 @@ package dev.labrys.harness.results;
 import dev.labrys.harness.systemfile.Workspace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +17,7 @@ import java.util.stream.Collectors;
 final class TemplateCode {
   private static final List<String> NODES =
       List.of(
+          "../c/node.c",
           "go/adapter.go",
           "go-goroutines/adapter.go",
           "java/RaftNode.java",
@@ -24,8 +27,7 @@ final class TemplateCode {
           "rust-tokio/src/main.rs",
           "server/node.go",
           "server/node.py");
-  private static final List<String> FOLDERS =
-      List.of("", "src", "src/main/java", "src/test/java/labrys");
+  private static final List<String> FOLDERS = List.of("", "src", "src/main/java");
   private static final Pattern VARIABLE = Pattern.compile("@[A-Z_]+@");
 
   private TemplateCode() {}
@@ -39,8 +41,8 @@ final class TemplateCode {
           && !Files.readString(systemFile).contains(name.toString())) {
         continue;
       }
-      for (String folder : FOLDERS) {
-        Path file = systemFile.resolveSibling(folder).resolve(name);
+      for (Path folder : folders(systemFile)) {
+        Path file = folder.resolve(name);
         if (Files.isRegularFile(file)
             && lines(file)
                 .containsAll(lines(Workspace.sdkSources().resolve("templates").resolve(node)))) {
@@ -49,6 +51,18 @@ final class TemplateCode {
       }
     }
     return Optional.empty();
+  }
+
+  /// Returns the directories in which a scaffold may have put a node.
+  private static List<Path> folders(Path systemFile) throws IOException {
+    List<Path> folders = new ArrayList<>(FOLDERS.stream().map(systemFile::resolveSibling).toList());
+    Path tests = systemFile.resolveSibling("src/test/java");
+    if (Files.isDirectory(tests)) {
+      try (DirectoryStream<Path> packages = Files.newDirectoryStream(tests, "labrys*")) {
+        packages.forEach(folders::add);
+      }
+    }
+    return folders;
   }
 
   private static Set<String> lines(Path file) throws IOException {

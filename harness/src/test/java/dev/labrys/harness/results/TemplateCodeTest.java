@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class TemplateCodeTest {
@@ -23,5 +24,18 @@ final class TemplateCodeTest {
     Files.writeString(file, Files.readString(file).replace("node", "server"));
 
     assertThat(TemplateCode.findBeside(system)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"c, node.c", "python, node.py", "java, RaftNode.java"})
+  void placeholderOfAnAdapterIsNamed(String language, String file, @TempDir Path project)
+      throws IOException {
+    Files.writeString(
+        project.resolve("pom.xml"),
+        "<project><groupId>g</groupId><artifactId>a</artifactId><version>1</version></project>");
+    CommandLineResult.in(project, "systems", "new", "store", "--simulated", "--language", language);
+
+    assertThat(TemplateCode.findBeside(project.resolve("store/store.yaml")))
+        .contains(Path.of(file));
   }
 }
