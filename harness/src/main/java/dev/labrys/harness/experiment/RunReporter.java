@@ -52,6 +52,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Writes the report of a run from only the contents of its folder, whether it has just finished,
@@ -64,6 +65,9 @@ public final class RunReporter {
   /// The budget for a run that has failed, perhaps because judging it took too long.
   private static final SearchBudget SHORT_BUDGET =
       DEFAULT_BUDGET.withTimeout(Duration.ofSeconds(1));
+
+  private static final RunReport.Availability UNMEASURED =
+      new RunReport.Availability(List.of(), List.of(), RunReport.NEVER, List.of(), 0);
 
   private RunReporter() {}
 
@@ -132,6 +136,7 @@ public final class RunReporter {
     ExperimentFile stored = ExperimentFile.read(folder.experiment());
     Experiment experiment = folder.readExperiment();
     RunEvents events = record.events();
+    List<String> failures = new ArrayList<>();
     RunReport judged =
         new RunReport(
             run(new Replay(experiment, folder), stored.cluster().systemName(), events),
@@ -139,21 +144,24 @@ public final class RunReporter {
             check.checkResults(),
             record.history().whole(),
             events.faults().stream()
-                .map(fault -> fault(fault, record.setup().nodes().size()))
+                .map(fault -> fault(fault, record.setup().nodes().size(), failures))
                 .toList(),
-            nodes(folder, events),
+            present("the nodes", () -> nodes(folder, events), List.of(), failures),
             events.leaderships().stream()
                 .map(period ->
                     new RunReport.LeaderTerm(period.node(), period.term(), period.interval()))
                 .toList(),
-            availability(record),
+            present("the outages", () -> availability(record), UNMEASURED, failures),
             stalls(events),
             stored.setup(check),
             List.of(),
             new RunReport.Audit(
                 events.start(Entry.Phase.FINAL_READS).orElse(RunReport.NEVER),
-                losses(record, check),
+                present("the lost writes", () -> losses(record, check), List.of(), failures),
                 AuditCheck.coversAllReplicas(record)));
+    for (String failure : failures) {
+      judged = judged.withRemark(failure);
+    }
     List<Story> stories = new ArrayList<>();
     for (Violation violation : judged.violations()) {
       try {
@@ -167,6 +175,17 @@ public final class RunReporter {
         Comparator.comparing(story ->
             experiment.huntContext().known().match(story.violation(), events).isPresent()));
     return judged.withStories(stories);
+  }
+
+  /// Computes a part of the report that only presents the run. The verdict does not depend on it,
+  /// and must survive its failure.
+  private static <T> T present(String name, Supplier<T> part, T fallback, List<String> failures) {
+    try {
+      return part.get();
+    } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+      failures.add("%s could not be shown: %s".formatted(name, e));
+      return fallback;
+    }
   }
 
   private static Result report(RunFolder folder, RunRecord record, RunCheck check, boolean isOwnRun)
@@ -293,7 +312,7 @@ public final class RunReporter {
     };
   }
 
-  private static RunReport.Fault fault(RecordedFault fault, int nodes) {
+  private static RunReport.Fault fault(RecordedFault fault, int nodes, List<String> failures) {
     RunReport.FaultOutcome outcome =
         switch (fault.outcome()) {
           case ACTIVE -> RunReport.FaultOutcome.LASTED;
@@ -303,7 +322,11 @@ public final class RunReporter {
         };
     return new RunReport.Fault(
         fault.fault().text(),
-        new FaultSentences(nodes).label(fault),
+        present(
+            "a fault",
+            () -> new FaultSentences(nodes).label(fault),
+            fault.fault().text(),
+            failures),
         fault.startNanos(),
         fault.activeNanos(),
         fault.healingNanos(),

@@ -173,7 +173,7 @@ record RunTables(RunReport report) {
 
   private String bound(Availability measured) {
     if (measured.boundNanos() == RunReport.NEVER) {
-      return "none set";
+      return "not known";
     }
     boolean isViolated =
         report.violations().stream().anyMatch(violation -> violation.kind().isLiveness());

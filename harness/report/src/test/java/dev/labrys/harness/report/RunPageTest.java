@@ -108,7 +108,7 @@ final class RunPageTest {
 
     assertThat(page)
         .contains("Inconclusive", "No operations were recorded.", "No checkers were run.")
-        .contains("No faults were injected.", "not measured", "none set")
+        .contains("No faults were injected.", "not measured", "not known")
         .doesNotContain("id=\"stage\"", "id=\"data\"");
     assertThat(Json.array(data(page, "run").get("functions"))).isEmpty();
   }

@@ -12,12 +12,13 @@ import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.ProgressLine;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.RunReporter;
+import dev.labrys.harness.experiment.spec.JsonFiles;
+import dev.labrys.harness.experiment.store.ResultsFile;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.experiment.store.RunStore;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.results.RunIndex;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,7 +74,7 @@ public final class SavedRunChecker {
         RunIndex.revise(folder.path(), report);
         progress.clear();
         if (isJson) {
-          terminal.print(Files.readString(folder.results()));
+          terminal.print(JsonFiles.text(ResultsFile.of(report)));
         } else {
           Path displayPath = terminal.displayPath(folder.path());
           if (runs.size() > 1 && !explain) {

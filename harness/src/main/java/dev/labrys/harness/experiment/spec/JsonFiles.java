@@ -74,8 +74,13 @@ public final class JsonFiles {
 
   /// Replaces `file` atomically with `value`.
   public static void write(Path file, Record value) throws IOException {
-    String text = MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
+    String text = text(value);
     AtomicFile.write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /// Returns the text that [#write] writes.
+  public static String text(Record value) throws IOException {
+    return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
   }
 
   /// Returns `value` as a single line, including the line break.
