@@ -116,7 +116,7 @@ final class LiveCheck implements Consumer<Event>, AutoCloseable {
       keys.add(event)
           .ifPresent(violation -> {
             isStopped = true;
-            progress.anomaly(violation);
+            progress.anomaly("press Ctrl-C to end the run and see its story: " + violation);
             onViolation.run();
           });
     } catch (RuntimeException | OutOfMemoryError e) {
