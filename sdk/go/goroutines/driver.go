@@ -2,7 +2,7 @@
 // is a separate process, so a crash ends all of its goroutines.
 // Implement [Service], and call [Serve]. The program needs a special build, which this sets up:
 //
-//	labrys systems new labrys --driver goroutines
+//	labrys systems new labrys --style goroutines
 //
 // The packages time, math/rand and crypto/rand are then virtual and seeded, and one goroutine runs at
 // a time. Sockets, real files and cgo are not simulated. Implement the library's transport with

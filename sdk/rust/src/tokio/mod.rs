@@ -7,7 +7,7 @@
 //! an error.
 //!
 //! Implement the library's transport with [`Context::call`] or [`Context::send`], and its storage
-//! with [`Env::append`] and [`Context::sync`]. `labrys systems new labrys --driver tokio` creates an
+//! with [`Env::append`] and [`Context::sync`]. `labrys systems new labrys --style tokio` creates an
 //! adapter. This module needs Linux with glibc, some of whose functions it replaces.
 
 #[cfg(not(all(target_os = "linux", target_env = "gnu")))]

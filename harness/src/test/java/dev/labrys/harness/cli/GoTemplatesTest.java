@@ -32,7 +32,7 @@ final class GoTemplatesTest {
         import ("dep"; "strings")
         func Step() string { return strings.Repeat("a", dep.Count) }
         """);
-    labrys(library, 0, "systems new labrys --driver " + driver);
+    labrys(library, 0, "systems new labrys --style " + driver);
     vet(library);
     vet(library.resolve("labrys"));
     buildAndRun(library, 0);

@@ -54,7 +54,7 @@ final class RustSystemsTest {
     Files.writeString(
         folder.resolve("Cargo.toml"),
         "[workspace]\nresolver = \"2\"\nmembers = [\"crates/*\"]\npackage.edition = \"2021\"\n");
-    String[] create = {"systems", "new", "labrys", "--driver", driver};
+    String[] create = {"systems", "new", "labrys", "--style", driver};
 
     assertThat(CommandLineResult.in(folder.resolve("crates"), create).err())
         .contains("workspace.exclude");

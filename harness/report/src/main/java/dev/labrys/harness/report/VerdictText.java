@@ -13,7 +13,7 @@ import java.util.Locale;
 public final class VerdictText {
   /// What to do after an undecided check, in all output formats.
   static final String ADVICE =
-      "retry with a larger --timeout or --memory, or use a shorter history or more keys";
+      "retry with a larger --time or --memory, or use a shorter history or more keys";
 
   private static final int MIN_WIDTH = 80;
   private static final int MAX_WIDTH = 100;

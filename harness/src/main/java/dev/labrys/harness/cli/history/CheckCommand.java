@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
       "  labrys check run.jsonl -m register --html run.html",
       "",
       "  # Check all histories in a directory",
-      "  labrys check histories/ -m kv --timeout 10s",
+      "  labrys check histories/ -m kv --time 10s",
       "",
       "  # Check a Jepsen history that uses independent keys",
       "  labrys check store/history.edn --model kv --keys tuple",
@@ -110,7 +110,7 @@ public final class CheckCommand implements Callable<Integer> {
   private @Nullable String html;
 
   @Option(
-      names = {"-t", "--timeout"},
+      names = {"-t", "--time"},
       paramLabel = "TIME",
       description =
           "Time limit per history, such as 500ms, 30s or 2m. If it is exceeded, the"

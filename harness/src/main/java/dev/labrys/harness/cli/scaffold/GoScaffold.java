@@ -30,7 +30,7 @@ final class GoScaffold {
     this.scaffold = scaffold;
   }
 
-  void create(NodeStyle driver) throws IOException, InterruptedException {
+  void create(NodeStyle style) throws IOException, InterruptedException {
     Optional<Path> project = Language.GO.findProject(scaffold.directory());
     String module = scaffold.name() + "-adapter";
     if (project.isPresent()) {
@@ -53,7 +53,7 @@ final class GoScaffold {
             "WORKSPACE_REPLACE", replacements.toString(),
             "PACKAGES", forEachModule("\n  - %s/..."));
     scaffold.addTemplate("templates/go", values);
-    if (driver == NodeStyle.GOROUTINES) {
+    if (style == NodeStyle.GOROUTINES) {
       scaffold.addTemplate("templates/go-goroutines", values);
     }
     scaffold.add(

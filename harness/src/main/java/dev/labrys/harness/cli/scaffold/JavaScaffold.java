@@ -13,7 +13,7 @@ final class JavaScaffold {
   static final String JUPITER = "org.junit.jupiter.api.Test";
 
   private final Scaffold scaffold;
-  private final NodeStyle driver;
+  private final NodeStyle style;
   private final String mainClass;
 
   /// How a project builds and tests the new code.
@@ -25,10 +25,10 @@ final class JavaScaffold {
   /// @param testAnnotation the qualified name of `@Test`
   record Build(Path root, String command, String classPath, Path module, String testAnnotation) {}
 
-  JavaScaffold(Scaffold scaffold, NodeStyle driver) {
+  JavaScaffold(Scaffold scaffold, NodeStyle style) {
     this.scaffold = scaffold;
-    this.driver = driver;
-    this.mainClass = driver == NodeStyle.THREADS ? "Server" : "RaftNode";
+    this.style = style;
+    this.mainClass = style == NodeStyle.THREADS ? "Server" : "RaftNode";
   }
 
   void create() throws IOException {
@@ -70,9 +70,9 @@ final class JavaScaffold {
     scaffold.add(directory + file, header + render(file, Map.of()));
     scaffold.note(
         "Replace the example in %s with your library; see docs/tutorials/java.md.".formatted(file)
-            + (driver == NodeStyle.STEPPED
+            + (style == NodeStyle.STEPPED
                 ? "\n"
-                    + "A library with its own threads, sockets or files needs --driver threads"
+                    + "A library with its own threads, sockets or files needs --style threads"
                     + " instead."
                 : "\n"
                     + "It keeps a single copy of the data, so a hunt finds that it needs n1 to be"
@@ -83,7 +83,7 @@ final class JavaScaffold {
     scaffold.add(
         scaffold.name() + ".yaml",
         render(
-            Choice.name(driver) + ".yaml",
+            Choice.name(style) + ".yaml",
             Map.of("BUILD", build, "CLASSPATH", classPath, "MAIN", main)));
   }
 

@@ -47,20 +47,20 @@ public final class NewSystemCommand implements Callable<Integer> {
       paramLabel = "LANGUAGE",
       description =
           "Language of the node: python, go, java or, with --simulated, c or rust. Default: that of"
-              + " the driver or the project, or else python.")
+              + " the style or the project, or else python.")
   private @Nullable Language language;
 
   @Option(names = "--simulated", description = "Create a node that runs in the simulator.")
   private boolean isSimulated;
 
   @Option(
-      names = "--driver",
-      paramLabel = "DRIVER",
+      names = "--style",
+      paramLabel = "STYLE",
       description =
           "How the simulator runs your code: stepped, for a library without threads or I/O;"
               + " goroutines; tokio; or threads, for Java with its own threads, sockets and files."
               + " Implies --simulated. Default: stepped.")
-  private @Nullable NodeStyle driver;
+  private @Nullable NodeStyle style;
 
   public NewSystemCommand(Terminal terminal) {
     this.terminal = terminal;
@@ -80,9 +80,9 @@ public final class NewSystemCommand implements Callable<Integer> {
     Scaffold scaffold = new Scaffold(directory);
     String file = "%1$s/%1$s.yaml".formatted(name);
     String next;
-    if (isSimulated || driver != null) {
+    if (isSimulated || style != null) {
       addAdapter(
-          scaffold, language(directory), Objects.requireNonNullElse(driver, NodeStyle.STEPPED));
+          scaffold, language(directory), Objects.requireNonNullElse(style, NodeStyle.STEPPED));
       next = "hunt " + file;
     } else {
       addServer(scaffold, language(directory));
@@ -96,23 +96,22 @@ public final class NewSystemCommand implements Callable<Integer> {
   }
 
   private Language language(Path directory) {
-    Optional<Language> required = Optional.ofNullable(driver).flatMap(NodeStyle::language);
+    Optional<Language> required = Optional.ofNullable(style).flatMap(NodeStyle::language);
     if (language == null) {
       return required.or(() -> Language.detect(directory)).orElse(Language.PYTHON);
     }
     if (required.isPresent() && required.get() != language) {
-      throw CommandFailure.usage(
-          "this --driver requires --language " + Choice.name(required.get()));
+      throw CommandFailure.usage("this --style requires --language " + Choice.name(required.get()));
     }
     return language;
   }
 
-  private static void addAdapter(Scaffold scaffold, Language language, NodeStyle driver)
+  private static void addAdapter(Scaffold scaffold, Language language, NodeStyle style)
       throws IOException, InterruptedException {
     switch (language) {
-      case GO -> new GoScaffold(scaffold).create(driver);
-      case RUST -> new RustScaffold(scaffold).create(driver);
-      case JAVA -> new JavaScaffold(scaffold, driver).create();
+      case GO -> new GoScaffold(scaffold).create(style);
+      case RUST -> new RustScaffold(scaffold).create(style);
+      case JAVA -> new JavaScaffold(scaffold, style).create();
       case PYTHON -> PythonScaffold.create(scaffold);
       case C -> scaffold.addTemplate("c", Map.of());
     }

@@ -9,7 +9,7 @@ enum NodeStyle {
   TOKIO,
   THREADS;
 
-  /// Returns the language of this driver, if it supports only one.
+  /// Returns the language of this style, if it supports only one.
   Optional<Language> language() {
     return switch (this) {
       case STEPPED -> Optional.empty();

@@ -24,12 +24,12 @@ final class RustScaffold {
     this.scaffold = scaffold;
   }
 
-  void create(NodeStyle driver) throws IOException, InterruptedException {
+  void create(NodeStyle style) throws IOException, InterruptedException {
     Optional<Path> project = Language.RUST.findProject(scaffold.directory());
     Map<String, String> values =
         Map.of("DEPENDENCIES", project.isPresent() ? join(project.get()) : "");
     scaffold.addTemplate("templates/rust", values);
-    if (driver == NodeStyle.TOKIO) {
+    if (style == NodeStyle.TOKIO) {
       scaffold.addTemplate("templates/rust-tokio", values);
     }
     scaffold.add(".gitignore", "/target/\n");

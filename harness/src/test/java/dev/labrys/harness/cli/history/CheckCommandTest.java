@@ -306,7 +306,7 @@ final class CheckCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--timeout=3", "--memory=1", "--memory=1K", "--threads=0", "--keys=some"})
+  @ValueSource(strings = {"--time=3", "--memory=1", "--memory=1K", "--threads=0", "--keys=some"})
   void invalidValuesAreUsageErrors(String option) {
     CommandLineResult result = check("good.edn", "-m", "register", option);
 

@@ -135,7 +135,7 @@ final class RunCommandTest {
     run();
 
     CommandLineResult result =
-        CommandLineResult.in(folder, "check", "runs/" + kept().getFileName(), "--timeout", "1us");
+        CommandLineResult.in(folder, "check", "runs/" + kept().getFileName(), "--time", "1us");
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(2);
     assertThat(result.out()).startsWith("INCONCLUSIVE");

@@ -87,13 +87,13 @@ final class DebuggingTest {
             go,
             delve),
         new NodeStyle(
-            "--driver goroutines",
+            "--style goroutines",
             "adapter.go",
             new Insertion("n := &node", goStart.formatted("p")),
             go,
             delve),
         new NodeStyle("-l rust", "src/main.rs", rustStart, rust, gdb),
-        new NodeStyle("--driver tokio", "src/main.rs", rustStart, rust, gdb),
+        new NodeStyle("--style tokio", "src/main.rs", rustStart, rust, gdb),
         new NodeStyle(
             "-l c",
             "node.c",
@@ -127,7 +127,7 @@ final class DebuggingTest {
             new Insertion("if (readsLocally", print + "command.charAt(-1);"),
             jdb.apply("RaftNode.onRequest")),
         new NodeStyle(
-            "--driver threads",
+            "--style threads",
             "Server.java",
             new Insertion(
                 "Server server =",

@@ -33,7 +33,7 @@ final class GoReleasesTest {
   @ValueSource(strings = {"go1.26.0", "go1.27.3"})
   void runsRepeatExactly(String release, @TempDir Path root) throws Exception {
     SampleProject project = new SampleProject(root);
-    CommandLineResult.in(root, "systems", "new", "mine", "--driver", "goroutines");
+    CommandLineResult.in(root, "systems", "new", "mine", "--style", "goroutines");
     project.replace(
         "mine/adapter.go", "import (", "import (\"fmt\"; \"hash/crc32\"; \"math/rand\"; \"os\"");
     project.replace("mine/adapter.go", "n.Call(peer", RANDOM_HEARTBEAT + "n.Call(peer");
