@@ -165,7 +165,9 @@ public final class Health {
   private void addFault(RecordedFault fault) {
     FaultDescription what = fault.fault();
     List<String> parts = what.links().isEmpty() ? what.nodes() : what.links();
-    changes.add(fault.startNanos());
+    // A fault takes time to come into force and to be healed. Clients, for example, return one by
+    // one.
+    changes.addAll(List.of(fault.startNanos(), fault.activeNanos(), fault.healingNanos()));
     add(
         State.IMPAIRED,
         parts,

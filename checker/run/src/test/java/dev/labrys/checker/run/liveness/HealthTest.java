@@ -34,6 +34,26 @@ final class HealthTest {
   }
 
   @Test
+  void idleWindowEndsWhenTheClientsBeginToReturn() {
+    run = RunScript.promising(Tolerance.IDLE_PERIODS);
+    Set<FaultEffect> effects = Set.of(FaultEffect.CUTS_OFF_CLIENTS);
+    long cut =
+        run.at(1)
+            .inject(
+                new FaultDescription(
+                    "cut", "cut", List.of("n1"), List.of("clients>n1"), effects, 0));
+    run.at(8).change(cut, FaultPhase.HEALING, "");
+    run.at(9).change(cut, FaultPhase.HEALED, "");
+
+    assertThat(
+            new Health(run.events())
+                .windows(RunScript.SECOND, 9 * RunScript.SECOND, 0)
+                .getFirst()
+                .toNanos())
+        .isEqualTo(8 * RunScript.SECOND);
+  }
+
+  @Test
   void needsAMajority() {
     Stream.of("n1", "n2").forEach(node -> run.at(1).inject(node, FaultEffect.STOPS_PROCESS));
     run.at(3).down("n3");
