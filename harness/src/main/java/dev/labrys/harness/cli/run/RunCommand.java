@@ -167,11 +167,16 @@ public final class RunCommand implements Callable<Integer> {
         && experiment.nemesis().demands().contains(Experiment.Demand.MINORITY_LOSS)) {
       return experiment.toBuilder().time(defaultTime(experiment)).build();
     }
-    if (experiment.planNanos() <= experiment.quietNanos()
-        || (load.hasTime() && experiment.nemesis().plan().isTimed())) {
+    if (experiment.planNanos() <= experiment.quietNanos()) {
       return experiment;
     }
     Duration time = experiment.timeForPlan();
+    if (load.hasTime() && experiment.nemesis().plan().isTimed()) {
+      terminal.warn(
+          "labrys: all faults are healed after %s, before the schedule ends: it needs --time %ds%n"
+              .formatted(Timed.seconds(experiment.quietNanos()), time.toSeconds()));
+      return experiment;
+    }
     String reason =
         "the plan takes %s, and the cluster then needs time to recover"
             .formatted(Timed.seconds(experiment.planNanos()));

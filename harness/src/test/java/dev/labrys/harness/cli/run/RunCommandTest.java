@@ -247,6 +247,15 @@ final class RunCommandTest {
   }
 
   @Test
+  void saysThatAScheduleIsCutShort() throws IOException {
+    Files.writeString(folder.resolve("faults"), "1s..3s isolate:target=n1\n");
+    String line = "run --deploy simulation -n 3 -s 1 -w register -c 3 -r 10 -f ./faults -t 4s";
+
+    assertThat(CommandLineResult.in(folder, line.split(" ", -1)).err())
+        .contains("healed after 2.00 s", "--time 7s");
+  }
+
+  @Test
   void unfinishedPlanDoesNotPass() throws IOException {
     Files.writeString(
         folder.resolve("plan.yaml"),
