@@ -76,12 +76,27 @@ public final class StallText {
     };
   }
 
+  /// Returns a sentence about the follow-up command, if that has ended a stall.
+  public static String followUp(StallRun run) {
+    return run.outcome() instanceof StallOutcome.Stalled it && it.followUpNanos().isPresent()
+        ? " A follow-up command helped: all nodes had committed the entry %s after the clients returned."
+            .formatted(Seconds.format(it.followUpNanos().getAsLong(), 1))
+        : "";
+  }
+
+  /// Returns why a run is repeated.
+  public static String repetition(StallRun run) {
+    return "repeating the stall, because the last run shows nothing (%s)"
+        .formatted(describe(run.outcome()));
+  }
+
   /// Returns the first rows of the table of fixes. The clients that return to a stalled cluster
   /// send the follow-up command.
   public static String rowsWithoutFix(StallRun run) {
     String followUp =
         run.outcome() instanceof StallOutcome.Stalled it && it.followUpNanos().isPresent()
-            ? "committed after " + Seconds.format(it.followUpNanos().getAsLong(), 1)
+            ? "committed %s after the clients returned"
+                .formatted(Seconds.format(it.followUpNanos().getAsLong(), 1))
             : "inconclusive";
     String stall = Seconds.format(run.stall().length().toNanos(), 1);
     return row("none", stall, result(run.outcome()), "")
@@ -104,8 +119,9 @@ public final class StallText {
 
   private static String result(StallOutcome outcome) {
     return switch (outcome) {
-      case StallOutcome.Stalled _ -> "not committed";
-      case StallOutcome.Committed it -> "committed after " + Seconds.format(it.nanos(), 1);
+      case StallOutcome.Stalled _ -> "not committed by the new leader";
+      case StallOutcome.Committed it ->
+          "committed by %s after the stall".formatted(Seconds.format(it.nanos(), 1));
       case StallOutcome.SameLeader _ -> "committed, same leader";
       case StallOutcome.Untested it -> "not tested: " + it.reason();
     };

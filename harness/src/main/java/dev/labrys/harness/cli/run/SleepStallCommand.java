@@ -233,7 +233,9 @@ public final class SleepStallCommand implements Callable<Integer> {
                 answer.status(),
                 answer.verdict(),
                 answer.explanation(),
-                stalls.stream().map(run -> run.toCase(StallText.title(run), "")).toList(),
+                stalls.stream()
+                    .map(run -> run.toCase(StallText.title(run), StallText.followUp(run)))
+                    .toList(),
                 fixes)
             ::write);
     terminal.print("\n  report  %s\n".formatted(terminal.displayPath(page)));
@@ -273,6 +275,7 @@ public final class SleepStallCommand implements Callable<Integer> {
       if (run.isConclusive() || attempt + 1 == maxAttempts) {
         return run;
       }
+      terminal.warn("labrys: %s%n".formatted(StallText.repetition(run)));
     }
   }
 

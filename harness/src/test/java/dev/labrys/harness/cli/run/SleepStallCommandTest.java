@@ -46,8 +46,8 @@ final class SleepStallCommandTest {
             " pause:target=n",
             "\nstalled: ",
             "none 1.4 s not committed",
-            "follow-up command 1.4 s committed after",
-            "no-op entry 1.4 s committed after",
+            "follow-up command 1.4 s committed",
+            "no-op entry 1.4 s committed by",
             "PreVote + CheckQuorum 1.4 s not committed",
             "election timeout 2..4 s 1.4 s committed, same leader",
             "election timeout 2..4 s 5.0 s not committed");
