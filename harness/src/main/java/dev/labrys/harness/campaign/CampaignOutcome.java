@@ -111,7 +111,8 @@ public record CampaignOutcome(Status status, List<String> reasons) {
         Status.VACUOUS,
         tally.evidence().untested().stream()
             .map(subject ->
-                "not tested: in the valid runs, %s; if there were few, try more".formatted(subject))
+                "not tested: in the valid runs, %s; if there were few such runs, allow more --time"
+                    .formatted(subject))
             .toList());
   }
 

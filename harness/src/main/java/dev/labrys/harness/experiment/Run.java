@@ -500,9 +500,6 @@ public final class Run {
       await(() -> shouldStop.getAsBoolean() || timeline.nowNanos() >= endNanos || mayEndEarly());
       await(() -> {
         context.setConfirmingOutage(probe.holdsPlan());
-        if (probe.holdsPlan()) {
-          progress.step("extending the run until it is clear whether the cluster recovers");
-        }
         return shouldStop.getAsBoolean() || !probe.needsLoad();
       });
       context.setConfirmingOutage(false);
@@ -571,7 +568,14 @@ public final class Run {
     private void await(BooleanSupplier condition) throws InterruptedException {
       while (!condition.getAsBoolean()) {
         clock.advance(STEP_NANOS);
+        boolean wasHolding = probe.holdsPlan();
         probe.advance();
+        if (probe.holdsPlan() != wasHolding) {
+          progress.step(
+              wasHolding
+                  ? "testing"
+                  : "extending the run until it is clear whether the cluster recovers");
+        }
       }
     }
   }

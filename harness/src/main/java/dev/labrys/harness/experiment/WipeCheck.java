@@ -116,7 +116,7 @@ final class WipeCheck {
     Action action = read.action();
     return new SystemCheck.Result(
         false,
-        "the files of all nodes were deleted, but %s of key %s of %s through %s still returns %s: a gateway must not answer from its own memory, and nodes must keep their data in {data}"
+        "the files of all nodes were deleted, but %s of key %s of %s through %s still returns %s: nodes must keep their data in {data}, which need not be the working directory of an image, and a gateway must not answer from its own memory"
             .formatted(
                 read.isLocal() ? "local-get" : action.function(),
                 action.key(),

@@ -193,7 +193,7 @@ public final class SuiteRun {
 
   private String status() {
     List<Part> parts = results().parts();
-    return "%d of %s have run"
+    return "%d of %s have run at least once"
         .formatted(
             parts.stream().filter(part -> part.tally().runs() > 0).count(),
             CheckResult.count(parts.size(), "combination"));

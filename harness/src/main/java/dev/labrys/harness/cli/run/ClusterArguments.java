@@ -31,7 +31,7 @@ final class ClusterArguments {
       description =
           "How to run the nodes: processes, containers or simulation. Default: containers if"
               + " there is an image, else processes if possible; 'labrys hunt' prefers"
-              + " simulation, except for your own Java server.")
+              + " simulation, except for binaries and your own servers.")
   private String deployment = "";
 
   @Option(

@@ -35,7 +35,7 @@ public record FaultSentences(int size) {
           case STAGGERED ->
               named(
                   change.fault(),
-                  "began at %s, but reaches the last node only now"
+                  "reaches the last node, after it began at %s"
                       .formatted(Wording.time(change.recorded().startNanos())),
                   "ends");
           case MASKED ->

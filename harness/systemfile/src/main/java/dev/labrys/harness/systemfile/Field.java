@@ -188,8 +188,8 @@ public enum Field {
       COMMAND,
       Scope.SERVERS,
       "Starts one node, which serves [the line protocol](line-protocol.md) on `{client}`. It runs"
-          + " in `{data}`, and must recover from there after a kill. Required by the drivers"
-          + " `binary` and `jvm`."),
+          + " in `{data}`, or in the working directory of its image, and must recover from `{data}`"
+          + " after a kill. Required by the drivers `binary` and `jvm`."),
   MEMBER_FORMAT(
       "member-format",
       STRING.orElse("{id}={dial}"),

@@ -32,7 +32,9 @@ public enum Placeholder {
   PEER2_PORT(
       Group.IDENTITY,
       "A second port for peers. It requires `addresses: common`; with `ip`, use any fixed port."),
-  DATA(Group.NODE, "The node's data directory, which survives restarts."),
+  DATA(
+      Group.NODE,
+      "The node's data directory, which survives restarts. In your image, it is always `/data`."),
   TEMPLATES(Group.NODE, "The directory of the node's `templates`."),
   EVENTS(
       Group.NODE,
