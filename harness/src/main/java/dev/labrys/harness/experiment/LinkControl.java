@@ -121,10 +121,9 @@ final class LinkControl {
     }
   }
 
-  /// Waits for `condition`. It counts steps instead of reading the clock, so that a stall of the
-  /// host does not use up the time.
   private static boolean await(BooleanSupplier condition, long nanos) throws InterruptedException {
     for (long waited = 0; waited < nanos && !condition.getAsBoolean(); waited += STEP.toNanos()) {
+      // Unlike Await, this counts steps, so that a stall of the host does not use up the time.
       Thread.sleep(STEP);
     }
     return condition.getAsBoolean();
