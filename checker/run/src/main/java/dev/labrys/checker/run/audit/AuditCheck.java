@@ -122,7 +122,7 @@ public final class AuditCheck {
                 Violation.Kind.NO_RECOVERY,
                 List.of(),
                 step.nanos(),
-                "%s for %s with a healthy majority, from %s on (%s); the bound is %s"
+                "%s for %s with a running majority, from %s on (%s); the bound is %s"
                     .formatted(
                         problem,
                         Timed.seconds(step.nanos() - reads.progressNanos()),
