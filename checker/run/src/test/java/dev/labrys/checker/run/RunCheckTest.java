@@ -70,14 +70,21 @@ final class RunCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"n2 n3 n4 n5, VALID", "n3 n4 n5, VACUOUS"})
-  void restartedLeaderMayStayOnlyIfItIsTheSoleVoter(String demoted, Status expected) {
+  @CsvSource({"n2 n3 n4 n5, true, VALID", "n3 n4 n5, true, VACUOUS", "n2 n3 n4 n5, false, VACUOUS"})
+  void restartedLeaderMayStayOnlyIfItIsTheSoleVoter(
+      String demoted, boolean isInTime, Status expected) {
     run.leader("n1", 1);
     run.serveUntil(5);
-    for (String node : demoted.split(" ", -1)) {
-      run.inject(node, FaultEffect.CHANGES_MEMBERSHIP, FaultEffect.MAKES_LEARNER);
+    List<String> nodes = List.of(demoted.split(" ", -1));
+    Set<FaultEffect> effects = Set.of(FaultEffect.CHANGES_MEMBERSHIP, FaultEffect.MAKES_LEARNER);
+    long demotion = run.begin(new FaultDescription("d", "d", nodes, List.of(), effects, 0));
+    if (isInTime) {
+      run.change(demotion, FaultPhase.IN_FORCE, "");
     }
     run.heal(run.inject("n1", FaultEffect.MAY_DEPOSE_LEADER, FaultEffect.STOPS_PROCESS));
+    if (!isInTime) {
+      run.after(1).change(demotion, FaultPhase.IN_FORCE, "");
+    }
     run.serveUntil(15);
     run.audit();
     run.finish();

@@ -163,12 +163,13 @@ public final class CoverageCheck {
             .anyMatch(fault -> !hasRestart || countVoters(faults, fault.startNanos()) > 1);
   }
 
-  /// Returns the number of nodes whose membership no fault was changing at a time.
+  /// Returns the number of nodes that no confirmed change of the membership had taken out at a
+  /// time.
   private long countVoters(List<RecordedFault> faults, long nanos) {
     List<RecordedFault> changes =
         faults.stream()
-            .filter(
-                fault -> fault.has(FaultEffect.CHANGES_MEMBERSHIP) && fault.overlaps(nanos, nanos))
+            .filter(fault -> fault.has(FaultEffect.CHANGES_MEMBERSHIP))
+            .filter(fault -> fault.activeNanos() <= nanos && nanos < fault.healedNanos())
             .toList();
     return record.setup().nodes().stream()
         .filter(node -> changes.stream().noneMatch(change -> change.targets(node)))
