@@ -66,9 +66,6 @@ public final class RunReporter {
   private static final SearchBudget SHORT_BUDGET =
       DEFAULT_BUDGET.withTimeout(Duration.ofSeconds(1));
 
-  private static final RunReport.Availability UNMEASURED =
-      new RunReport.Availability(List.of(), List.of(), RunReport.NEVER, List.of(), 0);
-
   private RunReporter() {}
 
   /// The result of a run, as a report and as the record and check results behind it.
@@ -151,7 +148,11 @@ public final class RunReporter {
                 .map(period ->
                     new RunReport.LeaderTerm(period.node(), period.term(), period.interval()))
                 .toList(),
-            present("the outages", () -> availability(record), UNMEASURED, failures),
+            present(
+                "the outages",
+                () -> availability(record),
+                RunReport.Availability.UNMEASURED,
+                failures),
             stalls(events),
             stored.setup(check),
             List.of(),

@@ -291,10 +291,17 @@ public record RunReport(
       long boundNanos,
       List<Window> windows,
       long judgedNanos) {
+    /// Stands in for measurements that have failed. It does not mean that there was no outage.
+    public static final Availability UNMEASURED =
+        new Availability(List.of(), List.of(), NEVER, List.of(), 0);
 
     public Availability {
       outages = List.copyOf(outages);
       recoveries = List.copyOf(recoveries);
+    }
+
+    public boolean isMeasured() {
+      return !equals(UNMEASURED);
     }
 
     public Optional<Recovery> slowestRecovery() {

@@ -154,7 +154,7 @@ record RunTables(RunReport report) {
                     duration(outage.nanos()),
                     Seconds.format(outage.fromNanos(), 3),
                     Seconds.format(outage.toNanos(), 3)))
-        .orElse("none");
+        .orElse(measured.isMeasured() ? "none" : "not measured");
   }
 
   private String slowestRecovery(Availability measured) {

@@ -108,7 +108,8 @@ final class RunPageTest {
 
     assertThat(page)
         .contains("Inconclusive", "No operations were recorded.", "No checkers were run.")
-        .contains("No faults were injected.", "not measured", "not known")
+        .contains("No faults were injected.", "not known")
+        .contains("<dt>Longest outage</dt><dd>not measured</dd>")
         .doesNotContain("id=\"stage\"", "id=\"data\"");
     assertThat(Json.array(data(page, "run").get("functions"))).isEmpty();
   }

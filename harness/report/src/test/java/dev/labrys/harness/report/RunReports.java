@@ -106,7 +106,7 @@ final class RunReports {
         List.of(),
         List.of(),
         List.of(),
-        new Availability(List.of(), List.of(), RunReport.NEVER, List.of(), 0),
+        Availability.UNMEASURED,
         new Stalls(0, List.of()),
         new Setup(List.of(), List.of(), List.of()),
         List.of(),

@@ -169,7 +169,7 @@ public final class RunText {
                 "the longest outage lasted %s, from %s on"
                     .formatted(
                         Seconds.format(outage.nanos(), 2), Seconds.format(outage.fromNanos(), 1)))
-            .orElse("no outage lasted half a second"));
+            .orElse(availability.isMeasured() ? "no outage lasted half a second" : "not measured"));
     if (availability
         .longestOutage()
         .filter(outage -> outage.nanos() > availability.boundNanos())

@@ -33,7 +33,7 @@ import picocli.CommandLine.ParentCommand;
             + " it fails the suite again.",
     footer = {
       "  # Accept a finding until its fix is released",
-      "  labrys suite accept stale-read-3a9c nightly.yaml --issue etcd#20418 --until 2027-03-01"
+      "  labrys suite accept stale-read-3a9c suite.yaml --issue 418 --until 2027-03-01"
     })
 public final class SuiteAcceptCommand implements Callable<Integer> {
   private final Terminal terminal;
