@@ -468,7 +468,7 @@
                   <message>${jdk.missing}</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
+                  <version>[3.6.3,)</version>
                 </requireMavenVersion>
                 <!-- These rules keep the build reproducible. reactorModuleConvergence is omitted because it breaks -pl. -->
                 <requirePluginVersions/>

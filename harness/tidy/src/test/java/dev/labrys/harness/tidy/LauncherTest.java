@@ -297,7 +297,7 @@ final class LauncherTest {
     Ending ending = run(Map.of(), "--version");
 
     assertThat(ending.code()).isEqualTo(69);
-    assertThat(ending.err()).contains("needs Maven 3.8.7 or newer");
+    assertThat(ending.err()).contains("needs Maven 3.6.3 or newer");
   }
 
   @Test
