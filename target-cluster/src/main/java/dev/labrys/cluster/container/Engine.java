@@ -46,8 +46,8 @@ public final class Engine {
     ImplicitDownloads.requireNone(host, environment);
     DockerClient client;
     try {
-      client = DockerClientFactory.instance().client();
-    } catch (RuntimeException e) {
+      client = call("connect", DockerClientFactory.instance()::client);
+    } catch (IOException e) {
       throw new ContainersUnavailable(
           "the Docker engine at %s can't be used: %s".formatted(host, explain(e)));
     }
@@ -101,11 +101,11 @@ public final class Engine {
 
   /// Returns whether the engine has an image of that name.
   boolean hasImage(String name) throws IOException {
-    return call("look for the image " + name, () -> hasImage(client, name));
+    return hasImage(client, name);
   }
 
-  static boolean hasImage(DockerClient client, String name) {
-    return unlessMissing(() -> client.inspectImageCmd(name).exec()).isPresent();
+  static boolean hasImage(DockerClient client, String name) throws IOException {
+    return lookUp("look for the image " + name, client.inspectImageCmd(name)::exec).isPresent();
   }
 
   /// Sends a request to the engine. An interrupt does not end it, because cleanup runs on

@@ -1,7 +1,7 @@
 package dev.labrys.cluster.container;
 
 import com.github.dockerjava.api.DockerClient;
-import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Network;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
@@ -52,13 +52,13 @@ final class ImplicitDownloads {
       }
     } catch (ContainersUnavailable e) {
       throw e;
-    } catch (IOException | DockerException e) {
+    } catch (IOException e) {
       throw new ContainersUnavailable(
           "the Docker engine at %s can't be used: %s".formatted(host, Engine.explain(e)));
     }
   }
 
-  private static void rejectRyukPull(DockerClient client) throws ContainersUnavailable {
+  private static void rejectRyukPull(DockerClient client) throws IOException {
     String image =
         ImageNameSubstitutor.instance().apply(DockerImageName.parse(RYUK)).asCanonicalNameString();
     if (!Engine.hasImage(client, image)) {
@@ -69,11 +69,10 @@ final class ImplicitDownloads {
     }
   }
 
-  private static void rejectHostDetectionPull(DockerClient client) throws ContainersUnavailable {
-    boolean hasGateway =
-        client.inspectNetworkCmd().withNetworkId("bridge").exec().getIpam().getConfig().stream()
-            .anyMatch(config -> config.getGateway() != null);
-    if (!hasGateway) {
+  private static void rejectHostDetectionPull(DockerClient client) throws IOException {
+    Network bridge =
+        Engine.call("inspect the bridge", client.inspectNetworkCmd().withNetworkId("bridge")::exec);
+    if (bridge.getIpam().getConfig().stream().allMatch(config -> config.getGateway() == null)) {
       throw new ContainersUnavailable(
           ("inside a container, Testcontainers would download an image to detect the Docker"
                   + " host: set %s to the host at which published ports are reachable, such as"
