@@ -42,7 +42,7 @@ public enum Field {
       "A one-line summary, which `labrys systems` shows for built-in systems."),
   DRIVER(
       "driver",
-      STRING.among(Recipe.Driver.class).orElse("binary"),
+      STRING.among(Recipe.DriverName.class).orElse("binary"),
       Scope.ALL,
       "How the simulator runs the nodes. `binary`: `start`, on [a simulated"
           + " Linux](../how-to/binaries.md). `jvm`: `start`, on [a patched"

@@ -20,7 +20,7 @@ record Recipe(
     Path file,
     Optional<Path> base,
     String name,
-    Driver driver,
+    DriverName driver,
     DeclaredSettings settings,
     OperatorFields operator,
     Operations operations,
@@ -45,7 +45,7 @@ record Recipe(
     Administration admin,
     Map<NodeFiles.Part, String> dataFiles) {
   /// How the simulator runs the nodes.
-  enum Driver {
+  enum DriverName {
     /// The `start` command runs on the simulated Linux.
     BINARY,
     /// The `start` command runs on the patched JDK or, if there is none, like any binary.
@@ -77,7 +77,7 @@ record Recipe(
   /// Returns the Java client, if it also launches the nodes.
   Optional<ProgramFactory> factory() {
     return client
-        .filter(_ -> driver == Driver.BUILT_IN)
+        .filter(_ -> driver == DriverName.BUILT_IN)
         .map(named -> named.create(ProgramFactory.class, Recipe.class.getClassLoader()));
   }
 
@@ -98,11 +98,11 @@ record Recipe(
 
   /// Returns whether the nodes run on the patched JDK.
   boolean simulatesJava() {
-    return driver == Driver.JVM && JvmRuntime.obstacle().isEmpty();
+    return driver == DriverName.JVM && JvmRuntime.obstacle().isEmpty();
   }
 
   boolean fallsBackToStub() {
-    return driver == Driver.JVM && !simulatesJava();
+    return driver == DriverName.JVM && !simulatesJava();
   }
 
   /// Returns whether the commands, the environment or the files of a node have a placeholder.

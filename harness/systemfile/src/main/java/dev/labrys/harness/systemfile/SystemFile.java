@@ -88,7 +88,7 @@ final class SystemFile {
     TemplateParser plain =
         new TemplateParser(Set.copyOf(settings.names()), library.isPresent(), addresses);
     TemplateParser templates = has(fields, Field.PROGRAM) ? plain.with(Launcher.PROGRAM) : plain;
-    Recipe.Driver driver = driver(fields, templates);
+    Recipe.DriverName driver = driver(fields, templates);
     return new Recipe(
         file,
         Inheritance.base(fields),
@@ -125,10 +125,10 @@ final class SystemFile {
   }
 
   /// Returns the driver that the file names, after checking that its fields suit that driver.
-  private static Recipe.Driver driver(YamlFields fields, TemplateParser templates) {
+  private static Recipe.DriverName driver(YamlFields fields, TemplateParser templates) {
     Yaml name = fields.required(Field.DRIVER.key());
-    Recipe.Driver driver = constant(Recipe.Driver.class, name);
-    if (has(fields, Field.SIMULATE) && driver != Recipe.Driver.ADAPTER) {
+    Recipe.DriverName driver = constant(Recipe.DriverName.class, name);
+    if (has(fields, Field.SIMULATE) && driver != Recipe.DriverName.ADAPTER) {
       throw fields.required(Field.SIMULATE.key()).error("'simulate' requires 'driver: adapter'");
     }
     Field required =
@@ -139,10 +139,10 @@ final class SystemFile {
           case BUILT_IN -> Field.CLIENT;
         };
     Yaml _ = fields.required(required.key());
-    if (driver == Recipe.Driver.BUILT_IN && has(fields, Field.START)) {
+    if (driver == Recipe.DriverName.BUILT_IN && has(fields, Field.START)) {
       throw name.error("'driver: built-in' ignores 'start'; use 'driver: binary'");
     }
-    if (driver == Recipe.Driver.JVM
+    if (driver == Recipe.DriverName.JVM
         && (!JavaCommand.isJava(templates.required(fields, Field.START).words().getFirst())
             || Stream.of(Field.GATEWAY, Field.CLIENT, Field.TEMPLATES, Field.SETUP)
                 .anyMatch(field -> has(fields, field)))) {

@@ -101,7 +101,7 @@ public record SystemUnderTest(
   /// Returns the operations that clients can use. Only get, put and compare-and-set pass through
   /// the simulator protocol, or can be confined to a key prefix by a built-in system.
   public Operations operations(Deployment deployment) {
-    boolean isBuiltIn = recipe.driver() == Recipe.Driver.BUILT_IN;
+    boolean isBuiltIn = recipe.driver() == Recipe.DriverName.BUILT_IN;
     return deployment == (isBuiltIn ? Deployment.RUNNING : Deployment.SIMULATION)
             && !recipe.simulatesBinaries()
         ? Operations.KEY_VALUE
@@ -137,7 +137,7 @@ public record SystemUnderTest(
     if (recipe.start().isPresent() || recipe.client().isPresent()) {
       deployments.addAll(List.of(Deployment.PROCESSES, Deployment.CONTAINERS));
     }
-    if (recipe.driver() == Recipe.Driver.ADAPTER
+    if (recipe.driver() == Recipe.DriverName.ADAPTER
         || recipe.simulatesServers()
         || recipe.factory().orElse(null) instanceof InProcessFactory) {
       deployments.add(Deployment.SIMULATION);
@@ -160,8 +160,9 @@ public record SystemUnderTest(
   /// request, since it may need more than the model has.
   public Deployment fastestDeployment() {
     boolean isOnRequest =
-        recipe.driver() == Recipe.Driver.BINARY
-            || (recipe.driver() == Recipe.Driver.JVM && !ReadyMadeSystems.contains(recipe.file()));
+        recipe.driver() == Recipe.DriverName.BINARY
+            || (recipe.driver() == Recipe.DriverName.JVM
+                && !ReadyMadeSystems.contains(recipe.file()));
     return deployments().contains(Deployment.SIMULATION) && !isOnRequest
         ? Deployment.SIMULATION
         : defaultDeployment();

@@ -36,7 +36,7 @@ final class WatchStream {
   private Interval silence;
 
   /// A property that the responses of a watch must satisfy.
-  private enum Guarantee {
+  private enum WatchGuarantee {
     ORDERED,
     UNIQUE,
     RELIABLE,
@@ -114,13 +114,13 @@ final class WatchStream {
       if (first != null) {
         report(
             Violation.Kind.UNORDERED_EVENT,
-            Guarantee.UNIQUE,
+            WatchGuarantee.UNIQUE,
             fact,
             new Fact(first.operation(), "had already delivered " + event));
       } else if (event.revision() <= previous || event.revision() < position) {
-        report(Violation.Kind.UNORDERED_EVENT, Guarantee.ORDERED, fact, positioned);
+        report(Violation.Kind.UNORDERED_EVENT, WatchGuarantee.ORDERED, fact, positioned);
       } else if (!matches(event)) {
-        report(Violation.Kind.INCORRECT_EVENT, Guarantee.FILTERED, fact, opened);
+        report(Violation.Kind.INCORRECT_EVENT, WatchGuarantee.FILTERED, fact, opened);
       }
       position = event.revision();
       positioned = fact;
@@ -131,36 +131,36 @@ final class WatchStream {
         "delivered revision",
         missed -> {
           if (events.stream().anyMatch(event -> event.revision() == missed.revision())) {
-            return Guarantee.ATOMIC;
+            return WatchGuarantee.ATOMIC;
           }
           boolean isAtStart =
               delivered.size() == events.size() && missed.revision() < events.getFirst().revision();
-          return isAtStart ? Guarantee.RESUMABLE : Guarantee.RELIABLE;
+          return isAtStart ? WatchGuarantee.RESUMABLE : WatchGuarantee.RELIABLE;
         });
   }
 
   private void onProgress(Operation poll, long revision) {
     Fact fact = new Fact(poll, "reported progress up to revision " + revision + " to " + title);
     if (revision < position) {
-      report(Violation.Kind.UNORDERED_EVENT, Guarantee.BOOKMARKABLE, fact, positioned);
+      report(Violation.Kind.UNORDERED_EVENT, WatchGuarantee.BOOKMARKABLE, fact, positioned);
     }
     position = revision;
     positioned = fact;
-    advance(poll, "reported progress up to revision", _ -> Guarantee.BOOKMARKABLE);
+    advance(poll, "reported progress up to revision", _ -> WatchGuarantee.BOOKMARKABLE);
   }
 
   private void onCompacted(Operation poll, long oldest) {
     if (!from.isNil() && oldest <= from.asLong()) {
       report(
           Violation.Kind.MISSED_EVENT,
-          Guarantee.RESUMABLE,
+          WatchGuarantee.RESUMABLE,
           new Fact(poll, "ended %s for lack of the revisions before %d".formatted(title, oldest)),
           opened);
     }
   }
 
   /// Checks that all changes up to the current position have been delivered.
-  private void advance(Operation poll, String how, Function<Version, Guarantee> guarantee) {
+  private void advance(Operation poll, String how, Function<Version, WatchGuarantee> guarantee) {
     if (position <= complete) {
       return;
     }
@@ -183,7 +183,8 @@ final class WatchStream {
     return name.isNil() || name.asText().equals(change.name());
   }
 
-  private void report(Violation.Kind kind, Guarantee guarantee, Fact culprit, Fact... premises) {
+  private void report(
+      Violation.Kind kind, WatchGuarantee guarantee, Fact culprit, Fact... premises) {
     if (!isViolated) {
       isViolated = true;
       found.add(kind, guarantee.name().toLowerCase(Locale.ROOT) + " watch", culprit, premises);
