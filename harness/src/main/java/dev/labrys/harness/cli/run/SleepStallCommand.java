@@ -23,6 +23,7 @@ import dev.labrys.harness.repro.StallRun;
 import dev.labrys.harness.repro.StallText;
 import dev.labrys.harness.results.RunIndex;
 import dev.labrys.harness.systemfile.SystemUnderTest;
+import dev.labrys.history.record.Guarantee;
 import dev.labrys.nemesis.SleepStall;
 import dev.labrys.nemesis.SleepStall.Cause;
 import java.io.Closeable;
@@ -265,7 +266,7 @@ public final class SleepStallCommand implements Callable<Integer> {
   /// Runs `stall` until a run is conclusive, and returns the last run.
   private StallRun run(ClusterPlan cluster, SleepStall stall) throws IOException {
     int maxAttempts =
-        drivers.of(cluster).simulated().isPresent() ? MAX_SIMULATED_ATTEMPTS : MAX_ATTEMPTS;
+        cluster.deployment().has(Guarantee.VIRTUAL_TIME) ? MAX_SIMULATED_ATTEMPTS : MAX_ATTEMPTS;
     for (int attempt = 0; ; attempt++) {
       Experiment experiment = StallRun.experiment(cluster, stall, attempt);
       Run.check(experiment, drivers);
