@@ -2,8 +2,10 @@ package dev.labrys.harness.repro;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Conclusion;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.report.Seconds;
 import java.util.List;
+import java.util.Locale;
 
 /// Whether a system is affected by the sleep stall.
 ///
@@ -39,11 +41,20 @@ public record StallAnswer(Status status, String verdict, String explanation) {
     boolean hasFailed = last.status() == Status.INCONCLUSIVE;
     return new StallAnswer(
         hasFailed ? Status.INCONCLUSIVE : Status.VACUOUS,
-        "Not known",
+        "Inconclusive",
         "No run showed what a new leader does with a pending command.\nThe last one says: %s.\n"
             .formatted(
                 hasFailed
                     ? last.reasons().getFirst()
                     : StallText.describe(runs.getLast().outcome())));
+  }
+
+  /// Returns this answer after a violation, which matters more.
+  public StallAnswer after(Violation violation) {
+    return new StallAnswer(
+        Status.INVALID,
+        "Invalid",
+        "%s\nAs for the sleep stall: %s. %s"
+            .formatted(violation.describe(), verdict.toLowerCase(Locale.ROOT), explanation));
   }
 }

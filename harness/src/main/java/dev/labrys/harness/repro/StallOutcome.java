@@ -46,7 +46,7 @@ public sealed interface StallOutcome {
     Optional<Map.Entry<NodeId, NodeStatus>> before = timeline.leaderAt(timeline.startNanos());
     Optional<Map.Entry<NodeId, NodeStatus>> after = timeline.leaderAt(end);
     Optional<Long> earlierTerm =
-        timeline.leaderAt((timeline.idleStartNanos() + end) / 2).map(it -> it.getValue().term());
+        timeline.leaderAt(timeline.idleMiddleNanos()).map(it -> it.getValue().term());
     if (before.isEmpty()
         || after.isEmpty()
         || !earlierTerm.equals(Optional.of(after.get().getValue().term()))) {
@@ -62,11 +62,8 @@ public sealed interface StallOutcome {
       NodeStatus status) {
     long start = timeline.idleStartNanos();
     long end = timeline.idleEndNanos();
-    // The leader has every committed entry, even if it does not report the end of its log.
-    long entry =
-        timeline.at(end).values().stream()
-            .mapToLong(StallTimeline::committed)
-            .reduce(status.log().last(), Math::max);
+    // An idle leader may append entries of its own, so the latest ones need not be committed yet.
+    long entry = timeline.dueIndexAt(timeline.idleMiddleNanos());
     if (status.term() > stalled.getValue().term() && committed(status) < entry) {
       return new Stalled(
           leader, status.term(), entry, end - start, timeToCommit(timeline, entry, end));
@@ -89,9 +86,14 @@ public sealed interface StallOutcome {
                 .filter(earlier -> earlier.term() <= stalled.getValue().term())
                 .allMatch(earlier -> committed(earlier) < committed(unaided));
     return hasAdvanced
-        ? new Committed(leader, status.term(), nanos.getAsLong())
+        ? new Committed(
+            leader,
+            status.term(),
+            timeToCommit(timeline, Math.min(entry, timeline.dueIndexAt(start)), start)
+                .orElseThrow())
         : new Untested(
-            "nothing was committed during the stall, and nothing was seen to be pending");
+            "nothing was committed during the stall, and nothing was seen to be pending"
+                + (status.log().last() < 0 ? "; report 'last' in the status to show that" : ""));
   }
 
   /// Returns the time from `fromNanos` until all nodes had committed `entry`.

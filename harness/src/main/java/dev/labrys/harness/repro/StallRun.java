@@ -1,6 +1,5 @@
 package dev.labrys.harness.repro;
 
-import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Client;
 import dev.labrys.harness.experiment.Run;
@@ -58,15 +57,15 @@ public record StallRun(
 
   public StallOutcome outcome() {
     StallOutcome outcome = StallOutcome.of(timeline);
-    // A leader that had no processor time has not shown that it would not commit.
-    return report.checkResults().stream()
-        .filter(result ->
-            outcome instanceof StallOutcome.Stalled
-                && report.violations().isEmpty()
-                && result.qualifier() == CheckResult.Qualifier.HOST)
-        .<StallOutcome>map(result -> new StallOutcome.Untested(result.reason()))
-        .findFirst()
-        .orElse(outcome);
+    // Only the rule of liveness proves a stall. A leader may have had no processor time, for
+    // example.
+    return outcome instanceof StallOutcome.Stalled
+            && report.violations().stream()
+                .noneMatch(violation -> violation.kind() == Violation.Kind.STUCK_REPLICA)
+        ? new StallOutcome.Untested(
+            "an entry stayed uncommitted, but that was not proven to violate liveness: "
+                + report.conclusion().reasons().getFirst())
+        : outcome;
   }
 
   /// Returns this run as a part of a page in a sibling of its folder.

@@ -55,6 +55,21 @@ public record StallTimeline(
         .orElse(idleEndNanos());
   }
 
+  /// Returns the middle of the time without faults and clients.
+  long idleMiddleNanos() {
+    return (idleStartNanos() + idleEndNanos()) / 2;
+  }
+
+  /// Returns the last entry that the leader is known to have at `nanos`. It has every committed
+  /// entry, even if it does not report the end of its log.
+  long dueIndexAt(long nanos) {
+    return polls.stream()
+        .takeWhile(poll -> poll.nanos() <= nanos)
+        .flatMap(poll -> poll.entry().status().stream())
+        .mapToLong(StallTimeline::committed)
+        .reduce(leaderAt(nanos).map(it -> it.getValue().log().last()).orElse(-1L), Math::max);
+  }
+
   /// Returns the statuses of the nodes that responded to their last poll before `nanos`.
   SortedMap<NodeId, NodeStatus> at(long nanos) {
     SortedMap<NodeId, NodeStatus> statuses = new TreeMap<>();

@@ -72,16 +72,21 @@ public final class RunIndex implements AutoCloseable {
 
   /// Records the verdict, and replaces the findings with their final runs.
   public void finish(Status verdict, List<String> lines, List<Summary.Item> failures) {
-    writer.close();
     findings.clear();
     failures.stream()
         .filter(each -> !each.directories().isEmpty())
         .forEach(each -> addFinding(each.title(), each.directories().getLast()));
+    finish(verdict, lines);
+  }
+
+  /// Records the verdict, and keeps the findings so far.
+  public void finish(Status verdict, List<String> lines) {
+    writer.close();
     write(false, Optional.of(verdict), lines);
   }
 
   public void finish(RunReport report) {
-    finish(report.conclusion().status(), describe(report), List.of());
+    finish(report.conclusion().status(), describe(report));
   }
 
   @Override

@@ -41,6 +41,17 @@ final class StallOutcomeTest {
   }
 
   @Test
+  void doesNotBlameAnIdleLeaderForAnEntryThatItHasJustAppended() {
+    poll(0, N1, 1, 5, 4, 4);
+    poll(15, N2, 2, 5, 6, 6);
+    poll(30, N2, 2, 6, 6, 6);
+    poll(50, N2, 2, 7, 7, 7);
+    poll(99, N2, 2, 7, 7, 8);
+
+    assertThat(outcome()).isEqualTo(new StallOutcome.Committed(N2, 2, 10));
+  }
+
+  @Test
   void doesNotCreditACommitThatAForwardedCommandMayHaveCaused() {
     poll(0, N1, 1, 5, 4, 4);
     poll(15, N2, 2, 5, 4, 4);

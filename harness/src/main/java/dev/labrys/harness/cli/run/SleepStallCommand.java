@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -56,8 +57,8 @@ import picocli.CommandLine.Parameters;
           + " The stall is then repeated with each possible fix. This takes a few minutes.",
       "",
       "With a system or --set, stalls that system's leader instead, and reports whether it is"
-          + " affected. The exit code is 0 either way, unless it promises idle-periods or has"
-          + " another bug. See docs/background/sleep-stall.md."
+          + " affected. The exit code is 0 either way, unless its system file lists idle-periods"
+          + " under 'tolerates', or another violation occurs. See docs/background/sleep-stall.md."
     },
     footer = {
       "  # Reproduce the stall and try each fix",
@@ -212,12 +213,15 @@ public final class SleepStallCommand implements Callable<Integer> {
     terminal.say(
         "%s\n%s"
             .formatted(answer.verdict().toUpperCase(Locale.ROOT), answer.explanation().indent(2)));
+    List<StallRun> buggy = runs.stream().filter(run -> !run.bugs().isEmpty()).toList();
+    StallAnswer shown = hasBugs ? answer.after(buggy.getFirst().bugs().getFirst()) : answer;
+    // Other commands default to the first of these runs.
+    Stream.concat(buggy.stream(), stalls.stream())
+        .distinct()
+        .forEach(run -> index.addFinding(StallText.title(run), run.folder().path()));
     try {
-      writePage(summary.resolve(Listing.Kind.REPRO.page()), answer);
-      index.finish(
-          hasBugs ? Status.INVALID : answer.status(),
-          List.of(answer.verdict(), answer.explanation()),
-          List.of());
+      writePage(summary.resolve(Listing.Kind.REPRO.page()), shown);
+      index.finish(shown.status(), List.of(shown.verdict(), shown.explanation()));
     } catch (IOException e) {
       terminal.warn("labrys: the report could not be saved: %s%n".formatted(e));
     }

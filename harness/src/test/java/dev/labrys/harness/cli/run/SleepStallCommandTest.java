@@ -82,6 +82,7 @@ final class SleepStallCommandTest {
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
     assertThat(result.out()).contains("\ncommitted: ", "\nNOT AFFECTED");
+    assertThat(CommandLineResult.in(folder, "check").err()).contains("latest run", "sleep-stall");
   }
 
   @Test
