@@ -178,7 +178,9 @@ public final class SuiteRun {
       if (lock.tryLock() == null) {
         throw new IOException("another process is running the suite in " + folder.path());
       }
-      save();
+      // This fails at once if the folder can't be written.
+      folder.write(results(), earlier, Map.of(), true);
+      lastSaveNanos = System.nanoTime();
       Deadline reruns = deadline.within(deadline.remaining().dividedBy(RERUN_SHARE));
       for (CellRun run : runs) {
         for (OpenFinding finding : OpenFinding.in(run.cell(), earlier, monitor)) {
@@ -254,7 +256,7 @@ public final class SuiteRun {
     }
   }
 
-  private void save(CellRun run, Finding finding, Deadline deadline) throws IOException {
+  private void save(CellRun run, Finding finding, Deadline deadline) {
     save();
     boolean isWanted =
         switch (run.cell().goal().kind()) {
@@ -268,8 +270,13 @@ public final class SuiteRun {
     }
   }
 
-  private synchronized void save() throws IOException {
-    folder.write(results(), earlier, Map.of(), true);
+  /// Saves the results so far. A full disk or a broken page must not cost the night its verdict.
+  private synchronized void save() {
+    try {
+      folder.write(results(), earlier, Map.of(), true);
+    } catch (IOException | RuntimeException e) {
+      monitor.log("the results so far could not be saved: " + e);
+    }
     lastSaveNanos = System.nanoTime();
   }
 }

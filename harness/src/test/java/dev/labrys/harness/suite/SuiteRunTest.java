@@ -14,11 +14,14 @@ import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunStore;
 import dev.labrys.harness.results.Results;
 import dev.labrys.history.Seed;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -110,6 +113,24 @@ final class SuiteRunTest {
     Files.createDirectories(night.folder().path().resolve(Results.FILE).resolve("obstacle"));
 
     assertThatThrownBy(() -> night.perform(Deadline.none())).isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void nightKeepsItsVerdictIfItsResultsCanNoLongerBeSaved() throws IOException {
+    List<Path> results = new ArrayList<>();
+    Monitor saboteur =
+        new Monitor() {
+          @Override
+          public void log(String message) {
+            File file = results.getFirst().toFile();
+            boolean _ = file.delete() && new File(file, "obstacle").mkdirs();
+          }
+        };
+    SuiteRun night = night(TEXT, Optional.empty(), 1, saboteur);
+    results.add(night.folder().path().resolve(Results.FILE));
+
+    assertThat(night.perform(Deadline.none()).verdict()).isEqualTo(CampaignOutcome.PASS);
+    assertThat(results.getFirst()).isDirectory();
   }
 
   @Test

@@ -22,6 +22,7 @@ import dev.labrys.history.Seed;
 import dev.labrys.history.record.Guarantee;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -105,7 +106,6 @@ public final class SuiteRunCommand implements Callable<Integer> {
 
   @Option(
       names = "--history",
-      hidden = true,
       paramLabel = "DIR",
       description =
           "Directory with the merged results of earlier suite runs, for a shard. Default: the"
@@ -144,7 +144,11 @@ public final class SuiteRunCommand implements Callable<Integer> {
       if (!results.isFinished()) {
         screen.log("interrupted; to continue, repeat the command with --resume");
       }
-      Nights.prune(out, suite.name(), suite.maxBytes());
+      try {
+        Nights.prune(out, suite.name(), suite.maxBytes());
+      } catch (IOException | UncheckedIOException e) {
+        screen.log("old runs could not be deleted: " + e);
+      }
       int code = screen.conclude(results, run.earlier(), run.folder(), Map.of());
       notifications.send(terminal, results, run.earlier(), run.folder());
       return code;
