@@ -37,7 +37,7 @@ public final class Crashes {
           129, "SIGHUP", 130, "SIGINT", 132, "SIGILL", 134, "SIGABRT", 135, "SIGBUS", 136, "SIGFPE",
           137, "SIGKILL", 139, "SIGSEGV", 143, "SIGTERM");
 
-  /// Exit codes for signals that are sent by other processes.
+  /// Exit codes for signals that other processes may send.
   private static final List<Integer> EXTERNAL_SIGNALS = List.of(129, 130, 137, 143);
 
   private final RunEvents events;
@@ -229,7 +229,9 @@ public final class Crashes {
             + causes(exit.output());
     String node = exited.entry().node();
     if (EXTERNAL_SIGNALS.contains(code)) {
-      return CheckResult.StatusOnly.ofHost("crash", "node stopped from outside", evidence);
+      // A server may signal itself when an invariant breaks, or exceed its own memory limit.
+      return hostShortage(exited.nanos(), evidence)
+          .orElse(CheckResult.StatusOnly.anomaly("crash", "node ended by a signal", evidence));
     }
     if (isResourceExhaustion) {
       return shortage(node, exited.nanos(), evidence);
@@ -252,16 +254,11 @@ public final class Crashes {
   /// host that stalls, even a correct node may pile up requests, so then neither is known to be at
   /// fault.
   private CheckResult shortage(String node, long nanos, String evidence) {
-    long boundNanos = events.setup().recoveryNanos();
-    for (Timed<Entry.HostExhausted> host : events.all(Entry.HostExhausted.class)) {
-      if (Math.abs(host.nanos() - nanos) <= boundNanos) {
-        return CheckResult.StatusOnly.ofHost(
-            "crash",
-            "host out of resources",
-            "the host was out of %s: %s".formatted(host.entry().resource(), evidence));
-      }
+    Optional<CheckResult> ofHost = hostShortage(nanos, evidence);
+    if (ofHost.isPresent()) {
+      return ofHost.get();
     }
-    long fromNanos = Math.max(0, nanos - boundNanos);
+    long fromNanos = Math.max(0, nanos - events.setup().recoveryNanos());
     HostStalls stalls = new HostStalls(events);
     return stalls.wasOverloaded(fromNanos, nanos)
         ? CheckResult.StatusOnly.anomaly(
@@ -269,6 +266,18 @@ public final class Crashes {
             "node out of resources",
             "%s; shortly before, %s".formatted(evidence, stalls.explain(fromNanos, nanos)))
         : exceeded(new Entry.LimitExceeded(node, Limit.RESOURCES, evidence), nanos);
+  }
+
+  /// Blames the host, if it was measured to lack a resource within a bound of `nanos`.
+  private Optional<CheckResult> hostShortage(long nanos, String evidence) {
+    return events.all(Entry.HostExhausted.class).stream()
+        .filter(host -> Math.abs(host.nanos() - nanos) <= events.setup().recoveryNanos())
+        .findFirst()
+        .map(host ->
+            CheckResult.StatusOnly.ofHost(
+                "crash",
+                "host out of resources",
+                "the host was out of %s: %s".formatted(host.entry().resource(), evidence)));
   }
 
   private static CheckResult exceeded(Entry.LimitExceeded excess, long nanos) {

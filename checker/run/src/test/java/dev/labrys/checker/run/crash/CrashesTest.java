@@ -76,15 +76,20 @@ final class CrashesTest {
 
     assertThat(verdicts()).containsExactly("crash " + status);
     assertThat(Crashes.check(run.events()).getFirst().isAnomaly())
-        .isEqualTo(code < 128 && status == Status.INCONCLUSIVE);
+        .isEqualTo(status == Status.INCONCLUSIVE);
   }
 
-  @Test
-  void attributesMemoryKillToHost() {
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void attributesAMemoryKillToTheHostOnlyIfThatWasOutOfMemory(boolean isHostExhausted) {
+    if (isHostExhausted) {
+      run.record(new Entry.HostExhausted("memory"));
+    }
     run.record(new Entry.Exited("n1", new UnexpectedExit(OptionalInt.of(137), true, "")));
 
     assertThat(verdicts()).containsExactly("crash INCONCLUSIVE");
     assertThat(Crashes.check(run.events()).getFirst().reason()).contains("for lack of memory");
+    assertThat(Crashes.check(run.events()).getFirst().isAnomaly()).isEqualTo(!isHostExhausted);
   }
 
   /// The fault lasts from 5 s to 6 s, and n1 exits.
