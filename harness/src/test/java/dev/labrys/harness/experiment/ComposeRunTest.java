@@ -169,6 +169,20 @@ final class ComposeRunTest {
   }
 
   @Test
+  void crashAtTheFirstStartIsAFinding() throws IOException {
+    // etcd logs a fatal error if it can't create its data directory.
+    Files.writeString(
+        folder.resolve("compose.yaml"),
+        Files.readString(EXAMPLE.resolve("compose.yaml"))
+            .replace("ETCD_DATA_DIR: /etcd-data", "ETCD_DATA_DIR: /bin/etcd/data"));
+
+    CommandLineResult result = run("--faults kill");
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isOne();
+    assertThat(result.out()).contains("crashed");
+  }
+
+  @Test
   void refusesMissingImageInsteadOfPullingIt() throws IOException {
     Files.writeString(folder.resolve(".env"), "ETCD_IMAGE=localhost/labrys-missing");
 

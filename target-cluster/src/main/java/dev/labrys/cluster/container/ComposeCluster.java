@@ -202,7 +202,7 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
         return;
       }
       if (--starts == 0) {
-        throw failure(id, node.describeExit() + " during startup");
+        throw startFailure(id, node.describeExit() + " during startup");
       }
       // It may have missed a service that is still starting, which is not a crash.
       Optional<String> _ = node.log().takeCrashLine();
@@ -213,15 +213,10 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
         client.isOpen()
             ? "pass its health check"
             : "listen on port %d of its container".formatted(client.port());
-    throw failure(
+    throw startFailure(
         id,
         "did not %s within the 'start-timeout' of %s"
             .formatted(expected, Durations.format(startTimeout.toNanos())));
-  }
-
-  private IOException failure(NodeId id, String problem) {
-    return new IOException(
-        "%s %s. Its last output:%n%s".formatted(id, problem, node(id).log().briefTail()));
   }
 
   private void awaitCompletion(String service) throws IOException {

@@ -171,14 +171,19 @@ public abstract class MachineCluster<N extends MachineNode>
             timedOut
                 ? "did not start within " + Durations.format(timeoutNanos)
                 : node.describeExit() + " during startup";
-        String message =
-            "%s %s. Its last output:%n%s".formatted(id, problem, node.log().briefTail());
-        throw node.exit()
-            .<IOException>map(exit -> new StartupExitException(message, id.name(), exit))
-            .orElseGet(() -> new IOException(message));
+        throw startFailure(id, problem);
       }
     }
     throw new InterruptedIOException("interrupted while %s was starting".formatted(id));
+  }
+
+  /// Returns the exception for a node that has not become ready, with its exit if it has one.
+  protected final IOException startFailure(NodeId id, String problem) {
+    N node = node(id);
+    String message = "%s %s. Its last output:%n%s".formatted(id, problem, node.log().briefTail());
+    return node.exit()
+        .<IOException>map(exit -> new StartupExitException(message, id.name(), exit))
+        .orElseGet(() -> new IOException(message));
   }
 
   private boolean isReady(NodeId node, Readiness ready) throws IOException {
