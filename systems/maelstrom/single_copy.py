@@ -1,5 +1,7 @@
 """A node for Maelstrom's lin-kv workload. The first node stores all data; others forward to it.
 
+Its replies pass through the last node, because a test requires that writes depend on the links.
+
 With the argument stale-reads, the others serve reads from copies that lack the latest write.
 """
 
@@ -42,6 +44,9 @@ for line in sys.stdin:
     elif body["type"] == "copy":
         values = body["values"]
         continue
+    elif body["type"] == "relay":
+        send(node, body["client"], body["reply"])
+        continue
     elif node == nodes[0] or (reads_are_stale and body["type"] == "read"):
         if reads_are_stale and body["type"] != "read":
             for other in nodes[1:]:
@@ -51,4 +56,8 @@ for line in sys.stdin:
         # Keep the client as the source, so that the first node replies to it directly.
         send(message["src"], nodes[0], body)
         continue
-    send(node, message["src"], {**reply, "in_reply_to": body["msg_id"]})
+    reply["in_reply_to"] = body["msg_id"]
+    if body["type"] != "init" and node == nodes[0] != nodes[-1]:
+        send(node, nodes[-1], {"type": "relay", "client": message["src"], "reply": reply})
+    else:
+        send(node, message["src"], reply)
