@@ -25,12 +25,14 @@ import java.util.stream.Stream;
 /// @param situations all of them, if it is a simulated hunt, with what each takes
 /// @param variedSettings the settings that are drawn from several values
 /// @param caveats further limits of the verdict
+/// @param placeholder a warning, if the system still has the code of its template
 public record Scope(
     Deployment deployment,
     List<Row> scenarios,
     List<Row> situations,
     List<String> variedSettings,
-    List<String> caveats) {
+    List<String> caveats,
+    Optional<String> placeholder) {
 
   /// A scenario or a situation.
   public record Row(String name, String description, String need) {}
@@ -42,7 +44,8 @@ public record Scope(
         List.of(),
         List.of(),
         List.of(),
-        Stream.concat(executor.waivers().describe().stream(), caveats.stream()).toList());
+        Stream.concat(executor.waivers().describe().stream(), caveats.stream()).toList(),
+        Optional.empty());
   }
 
   /// Returns the scope of a hunt.
@@ -54,7 +57,6 @@ public record Scope(
         .inapplicable()
         .forEach((each, reason) -> scenarios.add(new Row(each.name(), each.description(), reason)));
     List<String> caveats = new ArrayList<>(cluster.waivers().describe());
-    describePlaceholder(cluster).ifPresent(caveats::addFirst);
     caveats.addAll(swarm.exclusions());
     List<Row> situations = new ArrayList<>();
     Optional<SimulatedSystem> simulated = drivers.of(cluster).simulated();
@@ -75,7 +77,13 @@ public record Scope(
             .filter(name ->
                 !cluster.settings().has(name) && !name.equals(SimulatedSystem.FILE_SYSTEM_SETTING))
             .toList();
-    return new Scope(swarm.cluster().deployment(), scenarios, situations, varied, caveats);
+    return new Scope(
+        swarm.cluster().deployment(),
+        scenarios,
+        situations,
+        varied,
+        caveats,
+        describePlaceholder(cluster));
   }
 
   /// Says if the system still has the code that `labrys systems new` has written.

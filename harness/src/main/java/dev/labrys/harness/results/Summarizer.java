@@ -167,6 +167,7 @@ public record Summarizer(
             notes.add(
                 examples.contains(trend) ? 0 : notes.size(),
                 prefix + "in at least one run, " + trend.remark()));
+    part.scope().placeholder().ifPresent(notes::addFirst);
     long partlyAudited = part.tally().statistics().partlyAuditedRuns();
     if (partlyAudited > 0) {
       notes.add(

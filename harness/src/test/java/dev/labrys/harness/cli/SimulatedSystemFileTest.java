@@ -55,6 +55,16 @@ final class SimulatedSystemFileTest {
   }
 
   @Test
+  void huntEndsBySayingThatItHasTestedThePlaceholder() {
+    labrys(0, "systems new myraft --simulated --language python");
+
+    String out = CommandLineResult.in(folder, "hunt", FILE, "--runs", "2", "--seed", "1").out();
+
+    assertThat(out.lines().filter(line -> line.startsWith("  note")).findFirst())
+        .hasValueSatisfying(note -> assertThat(note).contains("placeholder"));
+  }
+
+  @Test
   void unseededRandomnessIsReported() throws IOException {
     createWith("self.random.seed()" + CRASH_EARLY);
 

@@ -10,6 +10,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.history.record.Milestone;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class MilestoneNotesTest {
@@ -21,7 +22,8 @@ final class MilestoneNotesTest {
               new Scope.Row("membership", "", "it needs at least 3 nodes")),
           List.of(),
           List.of(),
-          List.of());
+          List.of(),
+          Optional.empty());
 
   private static Coverage coverage(Map<Milestone, Long> milestones) {
     return new Coverage(0, 0, 0, Map.of(), Map.of(), milestones);
@@ -57,7 +59,8 @@ final class MilestoneNotesTest {
             List.of(new Scope.Row("failover", "", "")),
             List.of(),
             List.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
 
     assertThat(MilestoneNotes.of(other, coverage(Map.of(COMPACTION, 0L))))
         .anyMatch(note -> note.endsWith("was not selected"));

@@ -51,7 +51,8 @@ final class SummaryTest {
             shard.map(Shard::number).orElse(1),
             new Part.Label("raft", "3 nodes", "register", "kill"),
             Goal.CORRECT,
-            new Scope(Deployment.PROCESSES, List.of(), List.of(), List.of(), List.of()),
+            new Scope(
+                Deployment.PROCESSES, List.of(), List.of(), List.of(), List.of(), Optional.empty()),
             tally);
     return Results.of(
         ORIGIN,
