@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /// A measure of speed that is followed from night to night, for each combination of a suite.
 enum Metric {
-  RECOVERY("recovery time", "%.2f s", 1),
+  RECOVERY("slowest recovery", "%.2f s", 1),
   THROUGHPUT("throughput", "%,.0f ok/s", 1),
   LATENCY("median latency", "%.1f ms", 5);
 

@@ -148,8 +148,9 @@ record NightTables(Nights.Stored tonight, Nights earlier) {
         "Trends",
         "Tonight is on the right: ✓ valid, ✕ invalid, ? inconclusive. The figures are averages of"
             + " the valid runs, and the suite's rate limits the throughput. A regression is at"
-            + " least twice as bad as each of the last three to seven nights.",
-        List.of("Combination", "Nights", "Recovery time", "Throughput", "Median latency"),
+            + " least twice as bad as each of the last three to seven nights, and worse by at least"
+            + " 1 s for a recovery, or 5 ms for the latency.",
+        List.of("Combination", "Nights", "Slowest recovery", "Throughput", "Median latency"),
         rows);
   }
 
