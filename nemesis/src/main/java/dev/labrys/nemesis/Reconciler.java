@@ -25,6 +25,12 @@ import java.util.stream.Stream;
 
 /// Drives a cluster to its desired state, and tracks the parts that failed to get there.
 ///
+/// Faults overlap, so healing one can't simply undo it. Instead, each change computes the
+/// [DesiredState] from all faults that are in force, and applies its difference from the previous
+/// one. For example, if two faults pause n2 and one of them is healed, the desired state of n2 is
+/// the same, and nothing happens. A node, the network or the membership whose update has failed is
+/// marked as dirty, and is updated again with the next change.
+///
 /// All methods run on the timeline's thread.
 final class Reconciler {
 

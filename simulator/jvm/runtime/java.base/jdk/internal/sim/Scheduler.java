@@ -6,7 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/// The threads of one machine. It runs one thread at a time, chosen at random.
+/// Runs the threads of one machine one at a time, in a seeded random order. The package
+/// `dev.labrys.simulator.jvm` describes the design, with an example.
 public final class Scheduler {
   private static final long SWITCH_NANOS = 2_000;
 

@@ -40,7 +40,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Applies the hooks of the runtime to the running JDK, for `--patch-module`.
+/// Applies the hooks of the runtime to the running JDK, for `--patch-module`. The package
+/// [dev.labrys.simulator.jvm] describes the design.
 public final class JdkRewriter {
   /// The modules to patch.
   public static final List<String> MODULES =
