@@ -22,6 +22,8 @@ public final class DiagramInspector implements AutoCloseable {
         }
         const unlabeled = all(".shaft").length - all(".label").length;
         if (unlabeled > 0) defects.push(unlabeled + " arrows have no label");
+        const hasClientLane = all(".lifeline.clients").length > 0;
+        if (all(".exchange").length > 0 && !hasClientLane) defects.push("the clients have no lane");
         document.querySelector(".story li:last-child").scrollIntoView();
         if (box(document.querySelector(".names")).top < -1) defects.push("the names scroll away");
         return defects.join("; ");

@@ -182,6 +182,16 @@ final class AuditTest {
     }
   }
 
+  @Test
+  void doesNotAuditAWitness() throws InterruptedException {
+    cluster.offers.add(AuditStep.LOCAL);
+    Audited audited = audit(_ -> cluster.n3.isWitness = true);
+
+    assertThat(audited.record().events().entries(Entry.ReplicaAbsent.class))
+        .containsExactly(new Entry.ReplicaAbsent("n3"));
+    audited.assertAudit(Status.VALID, "");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "LOCAL, 'n1, n2, n3: read locally'",

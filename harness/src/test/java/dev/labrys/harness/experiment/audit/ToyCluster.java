@@ -15,6 +15,7 @@ import dev.labrys.cluster.Timeline;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.AuditStep;
+import dev.labrys.history.record.FailureReason;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.ReplicaHash;
@@ -57,6 +58,7 @@ final class ToyCluster implements Cluster, Cluster.Leadership, Connector, Timeli
     final Set<Long> unreadable = new HashSet<>();
     long applied;
     boolean hangs;
+    boolean isWitness;
     NodeState state = NodeState.RUNNING;
   }
 
@@ -122,6 +124,8 @@ final class ToyCluster implements Cluster, Cluster.Leadership, Connector, Timeli
     long key = action.key().asLong();
     if (contacted.hangs) {
       return Reply.unknown("timed out");
+    } else if (contacted.isWitness) {
+      return Reply.failed("no state machine").because(FailureReason.NO_STATE_MACHINE);
     } else if (followersRefuseReads && contacted != source) {
       return Reply.failed("refused");
     } else if (source.unreadable.contains(key)) {

@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 final class LineStoreTest {
@@ -173,9 +175,10 @@ final class LineStoreTest {
     }
   }
 
-  @Test
-  void triesAnotherNodeIfNotLeader() throws IOException {
-    Node own = node("fail not-leader", "ok 2");
+  @ParameterizedTest
+  @ValueSource(strings = {"fail not-leader", "fail no-state-machine"})
+  void triesAnotherNodeIfTheFirstCannotServe(String refusal) throws IOException {
+    Node own = node(refusal, "ok 2");
     node("ok 1");
     try (LineStore store = store(Client.Routing.OWN_NODE)) {
       assertThat(store.get("x", LONG)).contains("1");
