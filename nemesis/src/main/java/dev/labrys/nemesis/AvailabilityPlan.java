@@ -55,7 +55,7 @@ public record AvailabilityPlan(
             .map(step -> step.at(startNanos))
             .orElseThrow(() ->
                 new UnsupportedOperationException(
-                    "availability can't be tested, because no node can be killed, isolated or"
+                    "availability can't be tested, because no node can be kept down, isolated or"
                         + " paused")));
     steps.add(
         Step.of(new Plan.Task.Wait(new TimeRange(windowNanos(), windowNanos()))).when(HEALED));

@@ -378,6 +378,11 @@ public final class Run {
             case LEADER -> List.of();
             case OWN_NODE -> own.stream().map(NodeId::name).toList();
           };
+      List<String> others =
+          nodes.stream().map(NodeId::name).filter(node -> !contacted.contains(node)).toList();
+      if (!contacted.isEmpty() && !others.isEmpty()) {
+        recorder.record(new Entry.NodesWithoutClients(others));
+      }
       return connector.connect(
           own,
           load.routing(),

@@ -2,7 +2,6 @@ package dev.labrys.harness.scenario;
 
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.record.Milestone;
-import dev.labrys.nemesis.AvailabilityPlan;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,7 +14,9 @@ public final class Scenarios {
           "availability",
           "A minority with the leader is away for longer than the recovery bound",
           new Scenario.Weight(8, 4, 4),
-          List.of(Need.SPARE_NODE, Need.anyFault(AvailabilityPlan.LOSSES)),
+          List.of(
+              Need.SPARE_NODE,
+              cluster -> Need.anyFault(cluster.plan().minorityLosses()).unmetBy(cluster)),
           RunBuilder::availability);
 
   /// All scenarios, in the order of a real hunt's first runs. The five after the upgrades have

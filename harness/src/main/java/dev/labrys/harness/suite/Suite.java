@@ -18,7 +18,6 @@ import dev.labrys.harness.results.Origin;
 import dev.labrys.harness.results.Part;
 import dev.labrys.harness.systemfile.Control;
 import dev.labrys.history.record.Guarantee;
-import dev.labrys.nemesis.AvailabilityPlan;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
@@ -188,7 +187,7 @@ public record Suite(
         continue;
       }
       Set<FaultKind> allowed = allowedFaults(cell.cluster(), cells);
-      if (AvailabilityPlan.LOSSES.stream().map(Fault::kind).anyMatch(allowed::contains)) {
+      if (cell.cluster().minorityLosses().stream().map(Fault::kind).anyMatch(allowed::contains)) {
         Cell.Mix mix =
             new Cell.Mix(
                 cell.mixes().contains(Cell.Mix.HUNT)

@@ -101,6 +101,12 @@ public sealed interface Entry {
   /// Clients reach the nodes through gateways or a Java client, which may choose another node.
   record GatewaysUsed() implements Entry {}
 
+  /// Each client is tied to one node, and these nodes have none.
+  record NodesWithoutClients(List<String> nodes) implements Entry {}
+
+  /// A supervisor restarts a killed node at once, and does not wait until the fault is healed.
+  record KillsUndone() implements Entry {}
+
   /// The system file allows a node this much time to start.
   record StartTimeout(long nanos) implements Entry {}
 

@@ -24,6 +24,21 @@ public record Request(
     return outcome instanceof Outcome.Ok;
   }
 
+  /// Returns this request as it would have ended if its client had given up at `nanos`.
+  public Request pendingAt(long nanos) {
+    return new Request(
+        model,
+        function,
+        key,
+        input,
+        Outcome.unknown(),
+        new Interval(interval.fromNanos(), nanos),
+        assignedNode,
+        lastNode,
+        FailureReason.UNSPECIFIED,
+        "");
+  }
+
   public boolean isWrite() {
     return OperationEffects.isWrite(function, input);
   }

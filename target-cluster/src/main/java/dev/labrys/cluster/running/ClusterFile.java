@@ -343,6 +343,12 @@ public record ClusterFile(
     return nodes.values().stream().anyMatch(host -> !host.proxies().isEmpty());
   }
 
+  /// Returns whether a supervisor restarts killed nodes, because Labrys has no command for that.
+  public boolean undoesKills() {
+    return kubernetes.isPresent()
+        || !(commands.containsKey(NodeCommand.START) || local.containsKey(NodeCommand.START));
+  }
+
   /// Returns the command for `node` with the shell that runs it; empty if there is none.
   Optional<ShellCommand> command(NodeCommand command, NodeId node) {
     Shell shell = new Shell(host(node).shell());

@@ -169,7 +169,7 @@ final class RunningNode {
     // A published container port may accept connections while nothing listens behind it.
     if (!Await.until(STOP_TIMEOUT, () -> !host.client().isOpen() || !isResponsive.getAsBoolean())) {
       remarks.add(
-          "%s accepted clients soon after it was terminated: something else restarts it"
+          "%s accepted clients soon after it was terminated: the command has no effect, or something restarts it at once"
               .formatted(id));
     }
   }

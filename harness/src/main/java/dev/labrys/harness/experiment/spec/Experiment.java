@@ -173,6 +173,11 @@ public record Experiment(
       return running.flatMap(ClusterFile::kubernetes).isPresent();
     }
 
+    /// Returns whether something other than Labrys restarts a killed node, at once.
+    public boolean undoesKills() {
+      return running.filter(ClusterFile::undoesKills).isPresent();
+    }
+
     /// Returns the names of the nodes.
     public List<NodeId> nodeNames() {
       return running
@@ -290,13 +295,21 @@ public record Experiment(
           deployment.has(Guarantee.VIRTUAL_TIME)
               ? RECOVERY_ELECTIONS * electionTimeout().toNanos()
               : 0;
-      // Kubernetes restarts a node at once.
-      Predicate<Fault> lasts = fault -> !isOnKubernetes() || !fault.has(FaultEffect.STOPS_PROCESS);
       return new AvailabilityPlan(
           Math.max(TimeUnit.SECONDS.toNanos(2), electionNanos),
           electionTimeout(),
           recovery,
-          fault -> nodes > 2 && fault.avoids(notTolerated()) && lasts.and(isPossible).test(fault));
+          fault ->
+              nodes > 2 && fault.avoids(notTolerated()) && lasts(fault) && isPossible.test(fault));
+    }
+
+    /// Returns the faults that can take a minority of this cluster away for a window.
+    public List<Fault> minorityLosses() {
+      return AvailabilityPlan.LOSSES.stream().filter(this::lasts).toList();
+    }
+
+    private boolean lasts(Fault fault) {
+      return !undoesKills() || !fault.has(FaultEffect.STOPS_PROCESS);
     }
 
     /// Returns the configuration of nodes that the run starts.

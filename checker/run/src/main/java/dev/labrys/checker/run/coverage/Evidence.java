@@ -1,7 +1,6 @@
 package dev.labrys.checker.run.coverage;
 
 import dev.labrys.checker.run.liveness.Health;
-import dev.labrys.checker.run.liveness.Window;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.history.Operation;
 import dev.labrys.history.record.Entry;
@@ -37,8 +36,8 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
   /// Fewer operations may all fail by chance, as during an election.
   public static final int MIN_FAILURES = 30;
 
-  /// The equivalent of [#MIN_FAILURES] for commands, whose attempts are seconds apart.
-  private static final int MIN_COMMAND_FAILURES = 5;
+  /// The equivalent of [#MIN_FAILURES] for faults and commands, which are seconds apart.
+  private static final int MIN_FAULT_FAILURES = 5;
 
   public static final Evidence NONE = new Evidence(Set.of(), Set.of());
 
@@ -69,6 +68,7 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
       SETTING,
       COMMAND,
       ROLLOUT,
+      NETWORK,
       AVAILABILITY
     }
 
@@ -98,6 +98,7 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
         case SETTING -> "no write succeeded with " + name;
         case COMMAND -> "the fault '%s' never succeeded".formatted(name);
         case ROLLOUT -> "no %s of all nodes succeeded".formatted(name);
+        case NETWORK -> "the nodes sent nothing through the links that had faults";
         case AVAILABILITY -> "no minority was away for a whole bound";
         case INVARIANT -> "the events that %s needs are missing".formatted(name);
         case FEATURE -> "the events of the declared feature '%s' are missing".formatted(name);
@@ -117,6 +118,7 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
                 .reduce(NONE, Evidence::plus))
         .plus(ofFeatures(record.events()))
         .plus(ofRunbook(record.events()))
+        .plus(ofNetwork(record.events()))
         .plus(ofConfiguration(record, settings));
   }
 
@@ -124,9 +126,10 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
   /// planned that and did not achieve it, runs with all nodes don't make up for it.
   public static Evidence ofAvailability(RunEvents events) {
     Set<Subject> subject = Set.of(new Subject(Subject.Kind.AVAILABILITY, ""));
+    Health health = new Health(events);
     return new Evidence(
         events.all(Entry.MinorityLossPlanned.class).isEmpty() ? Set.of() : subject,
-        new Health(events).judgedWindows().stream().allMatch(Window::isWhole) ? Set.of() : subject);
+        health.judgedWindows().stream().anyMatch(health::lacksMinority) ? subject : Set.of());
   }
 
   /// Returns the evidence that writes succeed with the cluster size and settings of a run. If a
@@ -208,6 +211,15 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
         .reduce(NONE, Evidence::plus);
   }
 
+  /// Kills and pauses don't make up for network faults that never reach the traffic of the nodes.
+  static Evidence ofNetwork(RunEvents events) {
+    FaultCoverage coverage = new FaultCoverage(events);
+    return coverage
+        .betweenNodes()
+        .map(fault -> ofAttempt(Subject.Kind.NETWORK, "network", coverage.counts(fault)))
+        .reduce(NONE, Evidence::plus);
+  }
+
   private static Evidence ofAttempt(Subject.Kind kind, String name, boolean hasSucceeded) {
     Set<Subject> subject = Set.of(new Subject(kind, name));
     return hasSucceeded
@@ -284,7 +296,7 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
   private static int minFailures(Subject.Kind kind) {
     return switch (kind) {
       case OPERATION -> MIN_FAILURES;
-      case COMMAND -> MIN_COMMAND_FAILURES;
+      case COMMAND, NETWORK -> MIN_FAULT_FAILURES;
       case FEATURE, INVARIANT, CLUSTER_SIZE, SETTING, ROLLOUT, AVAILABILITY -> 0;
     };
   }

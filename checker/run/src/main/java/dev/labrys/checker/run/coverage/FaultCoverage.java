@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Determines whether the faults of a run took effect.
 ///
@@ -77,13 +78,18 @@ public final class FaultCoverage {
   /// Returns whether a fault on a link between two nodes counts as tested.
   public static boolean countsFaultBetweenNodes(RunEvents events) {
     FaultCoverage coverage = new FaultCoverage(events);
-    return coverage.faults.stream()
-        .filter(coverage::counts)
-        .flatMap(fault -> fault.fault().links().stream())
-        .anyMatch(link -> events.setup().nodes().containsAll(List.of(link.split(">", 2))));
+    return coverage.betweenNodes().anyMatch(coverage::counts);
   }
 
-  private boolean counts(RecordedFault fault) {
+  /// Returns the faults on links between two nodes.
+  Stream<RecordedFault> betweenNodes() {
+    return faults.stream()
+        .filter(fault ->
+            fault.fault().links().stream()
+                .anyMatch(link -> events.setup().nodes().containsAll(List.of(link.split(">", 2)))));
+  }
+
+  boolean counts(RecordedFault fault) {
     return effect(fault) == Effect.VERIFIED || effect(fault) == Effect.UNOBSERVED;
   }
 

@@ -56,7 +56,7 @@ final class FaultLeaks {
         .or(() ->
             real.filter(fault -> !fault.isFailed() && fault.activeNanos() < fault.healingNanos())
                 .flatMap(
-                    fault -> findAnswerWhilePaused(fault).or(() -> findLeakingCut(fault)).stream())
+                    fault -> findAnswerWhileHalted(fault).or(() -> findLeakingCut(fault)).stream())
                 .findFirst())
         .or(this::checkLinkTest);
   }
@@ -117,29 +117,37 @@ final class FaultLeaks {
                     .formatted(write.function(), Timed.seconds(write.interval().fromNanos()))));
   }
 
-  /// Looks for a node that kept answering while it should have been paused. Only distinct statuses
-  /// count, because a gateway may repeat the last one. The check is skipped if an orchestrator may
-  /// have replaced the node.
-  private Optional<CheckResult> findAnswerWhilePaused(RecordedFault pause) {
-    if (!pause.has(FaultEffect.PAUSES_PROCESS) || record.setup().hasExternalRestarts()) {
+  /// Looks for a node that kept answering while it should have been paused or down. Only distinct
+  /// statuses count, because a gateway may repeat the last one. The check is skipped if a
+  /// supervisor may have replaced the node.
+  private Optional<CheckResult> findAnswerWhileHalted(RecordedFault halt) {
+    boolean isStop =
+        halt.has(FaultEffect.STOPS_PROCESS)
+            && record.events().all(Entry.KillsUndone.class).isEmpty();
+    if (!(isStop || halt.has(FaultEffect.PAUSES_PROCESS)) || record.setup().hasExternalRestarts()) {
       return Optional.empty();
     }
-    return pause.fault().nodes().stream()
+    return halt.fault().nodes().stream()
         .filter(node ->
-            Timed.since(polls, Timed::nanos, pause.activeNanos()).stream()
-                        .takeWhile(poll -> poll.nanos() < pause.healingNanos())
+            Timed.since(polls, Timed::nanos, halt.activeNanos()).stream()
+                        .takeWhile(poll -> poll.nanos() < halt.healingNanos())
                         .filter(poll -> poll.entry().node().equals(node))
                         .flatMap(poll -> poll.entry().status().stream())
                         .distinct()
                         .count()
                     >= MIN_ADVANCES
-                || keptServing(node, pause))
+                || keptServing(node, halt))
         .findFirst()
         .map(node ->
-            anomaly(
-                "a paused node kept answering",
-                "%s kept answering after it was paused at %s: the pause did not reach the process that serves"
-                    .formatted(node, Timed.seconds(pause.activeNanos()))));
+            isStop
+                ? anomaly(
+                    "a stopped node kept answering",
+                    "%s kept answering after it was stopped at %s: either that did not reach the process that serves, or a supervisor restarts it (then omit 'start' from the cluster file)"
+                        .formatted(node, Timed.seconds(halt.activeNanos())))
+                : anomaly(
+                    "a paused node kept answering",
+                    "%s kept answering after it was paused at %s: the pause did not reach the process that serves"
+                        .formatted(node, Timed.seconds(halt.activeNanos()))));
   }
 
   private Optional<CheckResult> findLeakingCut(RecordedFault cut) {

@@ -35,6 +35,17 @@ import java.util.stream.Collectors;
 
 /// The [windows][Window] of a run, in which its cluster must make progress. This is the only
 /// definition of a healthy cluster. It knows faults, and nothing about what the cluster owes.
+///
+/// Each fault becomes one or more spans, in which some nodes or links are in a certain state. A
+/// node is *impaired* from the moment at which its fault is requested until that is fully healed,
+/// but *silent* only while a kill, pause or cut is known to be in force. The ends of all spans
+/// divide the run into periods. A period is a window if its unimpaired nodes include a connected
+/// majority, and all other nodes are silent.
+///
+/// For example, a pause of n3 is requested at 2.0 s, is in force from 2.1 s to 9.0 s, and is healed
+/// at 9.1 s. There is a window with the core n1 and n2 from 2.1 s to 9.0 s, and there are windows
+/// with all three nodes before 2.0 s and after 9.1 s. A slow disk at n3 would leave no window in
+/// between, because n3 could stay the leader and hold up the others.
 public final class Health {
   /// Defines which faults are too mild to end a window: delays of up to the election timeout
   /// divided by this number, and clock drifts of up to its reciprocal.
@@ -46,6 +57,7 @@ public final class Health {
   private final NavigableSet<Long> changes = new TreeSet<>();
   private final List<RecordedFault> membershipChanges;
   private final List<Timed<Entry.Polled>> polls;
+  private final Set<String> withoutClients = new HashSet<>();
   private final long quietNanos;
   private boolean awaitsPolls;
 
@@ -74,6 +86,9 @@ public final class Health {
         faults.stream().filter(fault -> fault.has(FaultEffect.CHANGES_MEMBERSHIP)).toList();
     polls = membershipChanges.isEmpty() ? List.of() : events.all(Entry.Polled.class);
     quietNanos = events.start(Entry.Phase.QUIET).orElse(NEVER);
+    events
+        .entries(Entry.NodesWithoutClients.class)
+        .forEach(entry -> withoutClients.addAll(entry.nodes()));
     for (RecordedFault fault : faults) {
       if (fault.has(FaultEffect.CHANGES_MEMBERSHIP)) {
         addMembershipChange(fault);
@@ -108,6 +123,19 @@ public final class Health {
         .filter(isSuitable)
         .mapToLong(window -> stalls.calmNanos(window.fromNanos(), window.toNanos()))
         .sum();
+  }
+
+  /// Returns whether some nodes were away throughout a window, while the others had clients. A
+  /// killed node is not away if a supervisor restarts it.
+  public boolean lacksMinority(Window window) {
+    return !window.isWhole()
+        && window.hasClients()
+        && (events.all(Entry.KillsUndone.class).isEmpty()
+            || events.faults().stream()
+                .filter(fault -> fault.has(FaultEffect.STOPS_PROCESS))
+                .noneMatch(fault ->
+                    fault.startNanos() < window.toNanos()
+                        && fault.healedNanos() > window.fromNanos()));
   }
 
   /// Returns the window that was open just before `nanos`, up to that time.
@@ -299,7 +327,8 @@ public final class Health {
                   toNanos,
                   select(node -> group.contains(node) && !is(State.MAYBE_REMOVED, node)),
                   group.size() == setup.nodes().size(),
-                  group.stream().noneMatch(node -> is(State.IMPAIRED, "clients>" + node))))
+                  !withoutClients.containsAll(group)
+                      && group.stream().noneMatch(node -> is(State.IMPAIRED, "clients>" + node))))
           .filter(window -> window.hasClients() || setup.promises(Tolerance.IDLE_PERIODS));
     }
 

@@ -149,6 +149,9 @@ final class Ledger {
         acceptTrivial(key, request);
       } else if (isAttempt) {
         attempt(key, request, isMet);
+      } else if (isMet && !isTrivial) {
+        // An earlier request that is still pending must not open a debt.
+        lastSuccesses.put(key, Math.max(lastSuccess(key), request.interval().toNanos()));
       }
     }
   }

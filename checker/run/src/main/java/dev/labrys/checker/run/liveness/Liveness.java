@@ -57,6 +57,10 @@ public final class Liveness {
   private final Health health;
   private final HostStalls stalls;
   private final List<Request> requests;
+
+  /// The requests that took a bound or longer, which a long client timeout allows.
+  private final List<Request> slowRequests;
+
   private final List<Timed<?>> entries;
   private final Map<Obligation.Kind, Set<String>> senders = new EnumMap<>(Obligation.Kind.class);
 
@@ -72,6 +76,8 @@ public final class Liveness {
     this.health = new Health(events);
     this.stalls = new HostStalls(events);
     this.requests = record.history().requests();
+    this.slowRequests =
+        requests.stream().filter(each -> each.interval().nanos() >= boundNanos).toList();
     this.entries = events.all();
     long endNanos = events.loadEndNanos();
     List<Request> load =
@@ -140,6 +146,12 @@ public final class Liveness {
   private void judge(Window window) {
     Ledger ledger = new Ledger(events, window, senders);
     feed(ledger, window.fromNanos(), window.toNanos());
+    // A request that outlasts the window has failed in it, if it has waited for a bound by then.
+    slowRequests.stream()
+        .filter(each ->
+            each.interval().fromNanos() <= window.toNanos() - boundNanos
+                && each.interval().toNanos() > window.toNanos())
+        .forEach(each -> ledger.accept(each.pendingAt(window.toNanos())));
     List<Debt> unmet =
         ledger.unmet().stream()
             .filter(
@@ -330,12 +342,15 @@ public final class Liveness {
           "no write succeeded at any time, so recovery was not tested");
     }
     if (!events.all(Entry.MinorityLossPlanned.class).isEmpty()
-        && windows.stream().allMatch(Window::isWhole)) {
+        && windows.stream().noneMatch(health::lacksMinority)) {
       return new CheckResult.StatusOnly(
           CHECKER,
           Status.VACUOUS,
           "no minority was away",
-          "the run did not succeed in taking a minority away for a whole bound");
+          "the run did not succeed in taking a minority away for a whole bound"
+              + (events.all(Entry.NodesWithoutClients.class).isEmpty()
+                  ? ""
+                  : " while the other nodes had a client: use at least one client for each node"));
     }
     if (windows.isEmpty()) {
       return CheckResult.StatusOnly.unchecked(
@@ -343,7 +358,7 @@ public final class Liveness {
           "no period with a healthy majority lasted for the bound of %s, so only the final recovery was tested"
               .formatted(Timed.seconds(boundNanos)));
     }
-    long degradedNanos = health.judgedNanos(window -> !window.isWhole());
+    long degradedNanos = health.judgedNanos(health::lacksMinority);
     return new CheckResult.StatusOnly(
         CHECKER,
         Status.VALID,

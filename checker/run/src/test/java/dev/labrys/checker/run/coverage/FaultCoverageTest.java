@@ -66,6 +66,18 @@ final class FaultCoverageTest {
     assertThat(reason(Status.VACUOUS)).endsWith("no effect: 1 cut");
   }
 
+  @ParameterizedTest
+  @CsvSource({"clients>n1, 1", "n1>n2, 0"})
+  void killsDoNotMakeUpForLinksThatNeverCarryTraffic(String used, int untested) {
+    kill(List.of("n1"), () -> become(List.of("n1"), NodeState.STOPPED));
+    for (int i = 0; i < 4; i++) {
+      cut("n1>n2", () -> traffic("clients>n1"));
+    }
+    cut("n1>n2", () -> traffic(used));
+
+    assertThat(Evidence.ofNetwork(run.events()).untested()).hasSize(untested);
+  }
+
   @Test
   void requiresTrafficInDirectionOfCut() {
     cut("n1>n2", () -> traffic("n2>n1"));

@@ -22,6 +22,8 @@ final class FaultLeaksTest {
     "PAUSES_PROCESS, n1, false, true",
     "PAUSES_PROCESS, n2, false, false",
     "PAUSES_PROCESS, n1, true, false",
+    "STOPS_PROCESS, n1, false, true",
+    "STOPS_PROCESS, n2, false, false",
     "CUTS_LINKS, n1, false, true",
     "CUTS_LINKS, n2, false, false",
     "CUTS_LINKS, n1, true, false",
@@ -39,6 +41,16 @@ final class FaultLeaksTest {
             .filter(link -> link.contains(targets))
             .toList();
     run.inject(new FaultDescription("fault", "fault", List.of(targets), links, Set.of(effect), 0));
+
+    assertThat(leaksIfN1Serves(run)).isEqualTo(isLeak);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STOPS_PROCESS, false", "PAUSES_PROCESS, true"})
+  void aSupervisorExplainsAnswersAfterAKillButNotAfterAPause(FaultEffect effect, boolean isLeak) {
+    RunScript run = new RunScript();
+    run.record(new Entry.KillsUndone());
+    run.inject("n1", effect);
 
     assertThat(leaksIfN1Serves(run)).isEqualTo(isLeak);
   }

@@ -50,6 +50,65 @@ final class LivenessTest {
         .startsWith("judged 13.00 s of 14.00 s, 7.00 s of it with a minority away");
   }
 
+  @ParameterizedTest
+  @CsvSource({"n1, false, VACUOUS", "n1, true, VACUOUS", "n2, false, VALID"})
+  void needsAClientAtTheNodesThatRemain(String away, boolean toleratesIdling, Status expected) {
+    if (toleratesIdling) {
+      run = RunScript.promising(Tolerance.IDLE_PERIODS);
+      start();
+    }
+    run.record(new Entry.MinorityLossPlanned());
+    run.record(new Entry.NodesWithoutClients(List.of("n2", "n3", "n4", "n5")));
+    long kill = run.inject(away, FaultEffect.STOPS_PROCESS);
+    until(8, away.equals("n1") ? this::refuse : this::serve);
+    run.heal(kill);
+    until(14, this::serve);
+
+    verdict(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STOPS_PROCESS, VACUOUS", "PAUSES_PROCESS, VALID"})
+  void aNodeThatASupervisorRestartsIsNotAway(FaultEffect effect, Status expected) {
+    run.record(new Entry.MinorityLossPlanned());
+    run.record(new Entry.KillsUndone());
+    long fault = run.inject("n5", effect);
+    until(8, this::serve);
+    run.heal(fault);
+    until(14, this::serve);
+
+    verdict(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"14, true", "4, false"})
+  void seesARequestThatHangsUntilTheNextFault(int seconds, boolean isOutage) {
+    until(7, this::serve);
+    run.beginWrite(1);
+    run.after(seconds).heal(run.inject("n5", FaultEffect.STOPS_PROCESS));
+    run.after(2).clients().ok(1, Value.nil());
+    until(30, this::serve);
+
+    assertThat(result().isAnomaly()).isEqualTo(isOutage);
+  }
+
+  @Test
+  void excusesAHungRequestIfItsKeyIsServedMeanwhile() {
+    run.clients()
+        .invoke(
+            2,
+            "write",
+            Value.of(0),
+            Value.nil(),
+            new Value.MapOf(Map.of(RunHistory.NODE, Value.of("n1"))));
+    until(8, this::serve);
+    run.heal(run.inject("n5", FaultEffect.STOPS_PROCESS));
+    run.after(0.1).clients().complete(2, Outcome.unknown(), new Value.MapOf(Map.of()));
+    until(20, this::serve);
+
+    verdict(Status.VALID);
+  }
+
   @Test
   void doesNotCountStallsAsJudged() {
     run.stall(2, 3);
