@@ -40,13 +40,15 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock("container engine")
 final class SystemFileInContainersTest {
 
-  /// Like a vendor's image: an entry point that is not on the `PATH`, a user, and no shell.
+  /// Like a vendor's image: an entry point that is not on the `PATH`, a user, a health check,
+  /// and no shell.
   private static final String DOCKERFILE =
       """
       FROM scratch
       COPY root/ /
       ENV PATH=/nowhere
       USER 1001
+      HEALTHCHECK --interval=10ms CMD ["/bin/etcd", "--version"]
       ENTRYPOINT ["/bin/etcd"]
       """;
 

@@ -50,6 +50,10 @@ final class ComposeModel {
           "SETUID");
 
   /// Compose runs these hooks, so they would be skipped when a fault restarts a node.
+  /// If a health check starts just as its container is paused, the engine can't resume or inspect
+  /// that container until the check times out. The default of 30 s would spoil the run.
+  private static final String HEALTH_CHECK_TIMEOUT = "8s";
+
   private static final List<String> HOOKS = List.of("pre_start", "post_start", "pre_stop");
 
   private final ComposeSpec spec;
@@ -238,6 +242,7 @@ final class ComposeModel {
     if (spec.nodeServices().contains(name)) {
       // The engine must not hide a crash.
       service.put("restart", "no").withObjectProperty("deploy").remove("restart_policy");
+      service.withObjectProperty("healthcheck").put("timeout", HEALTH_CHECK_TIMEOUT);
     }
   }
 

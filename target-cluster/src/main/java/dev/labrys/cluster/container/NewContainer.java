@@ -5,6 +5,7 @@ import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.exception.BadRequestException;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.ExposedPort;
+import com.github.dockerjava.api.model.HealthCheck;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
 import com.github.dockerjava.api.model.Mount;
@@ -75,6 +76,8 @@ final class NewContainer extends GenericContainer<NewContainer> {
         .withLabels(slot.run().labels(slot.node().name()))
         .withEntrypoint(launch.command())
         .withCmd(List.of())
+        // A health check that starts during a pause blocks the engine until it times out.
+        .withHealthcheck(new HealthCheck().withTest(List.of("NONE")))
         .withEnv(
             environment.entrySet().stream()
                 .map(variable -> variable.getKey() + "=" + variable.getValue())

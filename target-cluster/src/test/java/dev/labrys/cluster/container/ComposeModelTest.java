@@ -88,6 +88,7 @@ final class ComposeModelTest {
     JsonNode db = copy.at("/services/db");
     assertThat(db.toString()).doesNotContain("ports", "always", "\"build\"", "agent");
     assertThat(db.path("image").asText()).isEqualTo("team-db");
+    assertThat(db.at("/healthcheck/timeout").asText()).isEqualTo("8s");
     assertThat(db.path("pull_policy").asText()).isEqualTo("never");
     assertThat(db.path("container_name").asText()).isEqualTo(run.name("db"));
     assertThat(db.at("/networks/default/aliases").valueStream().map(JsonNode::asText))
