@@ -40,8 +40,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock("container engine")
 final class SystemFileInContainersTest {
 
-  /// Like a vendor's image: an entry point that is not on the `PATH`, a user, a health check,
-  /// and no shell.
+  /// Like a vendor's image: an entry point that is not on the `PATH`, a user, a health check, and
+  /// no shell.
   private static final String DOCKERFILE =
       """
       FROM scratch
@@ -150,6 +150,7 @@ final class SystemFileInContainersTest {
                       - when: operations=30
                         fault: isolate:target=leader,direction=both
                         during: [{when: election, within: 30s, wait: 500ms}]
+                      - {when: operations=30, fault: "pause:target=all", for: 100ms}
                       - {when: operations=30, fault: "kill:target=n2", for: 300ms}
                     end: {quiet: until-recovered}
                     """),
@@ -161,7 +162,8 @@ final class SystemFileInContainersTest {
     assertThat(report.conclusion().status()).as("%s", report.conclusion()).isEqualTo(Status.VALID);
     assertThat(report.faults())
         .extracting(RunReport.Fault::outcome)
-        .containsExactly(RunReport.FaultOutcome.HEALED, RunReport.FaultOutcome.HEALED);
+        .hasSize(3)
+        .containsOnly(RunReport.FaultOutcome.HEALED);
     assertThat(report.leaderTerms().stream().map(RunReport.LeaderTerm::term).distinct())
         .hasSizeGreaterThan(1);
     assertThat(ExperimentFile.read(run.experiment()).versions().system())

@@ -49,9 +49,9 @@ final class ComposeModel {
           "SETGID",
           "SETUID");
 
-  /// Compose runs these hooks, so they would be skipped when a fault restarts a node.
-  /// If a health check starts just as its container is paused, the engine can't resume or inspect
-  /// that container until the check times out. The default of 30 s would spoil the run.
+  /// Compose runs these hooks, so they would be skipped when a fault restarts a node. If a health
+  /// check starts just as its container is paused, the engine can't resume or inspect that
+  /// container until the check times out. The default of 30 s would spoil the run.
   private static final String HEALTH_CHECK_TIMEOUT = "8s";
 
   private static final List<String> HOOKS = List.of("pre_start", "post_start", "pre_stop");
