@@ -12,6 +12,14 @@ fail() {
   exit 69
 }
 
+# Prints the comment at the top of the script.
+usage() { sed -n '2,/^set/s/^# \?//p' ".ci/${0##*/}"; }
+
+reject() {
+  { echo "${0##*/}: unknown argument '$1'" && echo && usage; } >&2
+  exit 64
+}
+
 # begin FOLDER STEP_TIMEOUT: prepares a script that runs steps. The folder gets their logs and results.
 begin() {
   ((EUID == 0)) || fail "the tests create namespaces, disks and containers; run this as root"
