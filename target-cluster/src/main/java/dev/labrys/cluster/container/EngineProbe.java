@@ -89,7 +89,7 @@ final class EngineProbe {
     }
     throw new ContainersUnavailable(
         ("no Docker engine found: %s. Start one, for example with `systemctl start docker`, or set"
-                + " DOCKER_HOST; process clusters don't need Docker")
+                + " DOCKER_HOST; only containers and '--links toxiproxy' need Docker")
             .formatted(String.join("; ", problems)));
   }
 

@@ -15,15 +15,15 @@ public final class LatestRun {
   private LatestRun() {}
 
   public static String any(Terminal terminal) {
-    return find(terminal, "run", _ -> true);
+    return find(terminal, "", _ -> true);
   }
 
   public static String invalid(Terminal terminal) {
     return find(
-        terminal, "invalid run", listing -> listing.verdict().equals(Optional.of(Status.INVALID)));
+        terminal, "invalid ", listing -> listing.verdict().equals(Optional.of(Status.INVALID)));
   }
 
-  private static String find(Terminal terminal, String noun, Predicate<Listing> filter) {
+  private static String find(Terminal terminal, String adjective, Predicate<Listing> filter) {
     Path directory = terminal.path(RunIndex.DEFAULT_DIRECTORY).toAbsolutePath().normalize();
     Path run =
         RunIndex.list(directory).entrySet().stream()
@@ -38,9 +38,9 @@ public final class LatestRun {
             .findFirst()
             .orElseThrow(() ->
                 CommandFailure.usage(
-                    "there is no saved %s in ./%s: name one as an argument"
-                        .formatted(noun, RunIndex.DEFAULT_DIRECTORY)));
-    terminal.warn("labrys: using the latest %s, %s%n".formatted(noun, run));
+                    "there is no saved %srun in ./%s: name one as an argument"
+                        .formatted(adjective, RunIndex.DEFAULT_DIRECTORY)));
+    terminal.warn("labrys: using %s, from the latest %stest%n".formatted(run, adjective));
     return run.toString();
   }
 }

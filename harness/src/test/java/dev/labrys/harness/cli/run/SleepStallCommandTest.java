@@ -82,7 +82,8 @@ final class SleepStallCommandTest {
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
     assertThat(result.out()).contains("\ncommitted: ", "\nNOT AFFECTED");
-    assertThat(CommandLineResult.in(folder, "check").err()).contains("latest run", "sleep-stall");
+    assertThat(CommandLineResult.in(folder, "check").err())
+        .contains("sleep-stall, from the latest test");
   }
 
   @Test

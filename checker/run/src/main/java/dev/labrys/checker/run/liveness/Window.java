@@ -19,6 +19,6 @@ public record Window(
     return "while %s were healthy and connected%s"
         .formatted(
             isWhole ? "all nodes" : String.join(", ", core).replaceFirst(", (?=[^,]*$)", " and "),
-            hasClients ? "" : ", without clients");
+            hasClients ? "" : ", and no client could reach them");
   }
 }
