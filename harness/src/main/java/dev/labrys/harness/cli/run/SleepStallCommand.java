@@ -206,13 +206,13 @@ public final class SleepStallCommand implements Callable<Integer> {
             : length);
   }
 
-  /// Prints any other violations, the answer, and the path of the page.
+  /// Prints the answer, any other violations, and the path of the page.
   private ExitCode conclude(Path summary, RunIndex index) throws IOException {
-    boolean hasBugs = printBugs();
     StallAnswer answer = StallAnswer.of(stalls);
     terminal.say(
         "%s\n%s"
             .formatted(answer.verdict().toUpperCase(Locale.ROOT), answer.explanation().indent(2)));
+    boolean hasBugs = printBugs();
     List<StallRun> buggy = runs.stream().filter(run -> !run.bugs().isEmpty()).toList();
     StallAnswer shown = hasBugs ? answer.after(buggy.getFirst().bugs().getFirst()) : answer;
     // Other commands default to the first of these runs.

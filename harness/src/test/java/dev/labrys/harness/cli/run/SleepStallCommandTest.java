@@ -87,6 +87,17 @@ final class SleepStallCommandTest {
   }
 
   @Test
+  void endsWithAnotherViolationAndShowsItOnItsPage() throws IOException {
+    String line = "repro sleep-stall --deploy simulation --set mutant=applies-twice";
+    CommandLineResult result = CommandLineResult.in(folder, line.split(" ", -1));
+
+    assertThat(result.exitCode()).as(result.out()).isEqualTo(ExitCode.VIOLATION.code());
+    assertThat(result.out()).containsSubsequence("\nINCONCLUSIVE", "\nINVALID  Apply Order");
+    String page = result.out().substring(result.out().lastIndexOf("runs/")).strip();
+    assertThat(Files.readString(folder.resolve(page))).contains("Apply Order is violated");
+  }
+
+  @Test
   void isVacuousIfTheStallCausesNoElection() {
     String line = "repro sleep-stall labrys-raft --deploy simulation --stall 10ms";
     CommandLineResult result = CommandLineResult.in(folder, line.split(" ", -1));
