@@ -48,6 +48,9 @@ public final class RunExecutor {
   private final Map<Experiment, RunFolder> kept = new ConcurrentHashMap<>();
   private final Map<RunFolder, List<Story>> stories = new ConcurrentHashMap<>();
 
+  /// A lock for each experiment whose folder has been requested.
+  private final Map<Experiment, Object> locks = new ConcurrentHashMap<>();
+
   /// The folders to which results refer, which are never deleted.
   private final Set<RunFolder> published = ConcurrentHashMap.newKeySet();
 
@@ -143,18 +146,21 @@ public final class RunExecutor {
 
   /// Returns the folder of the last kept run of `experiment`, repeating the run if there is none.
   public RunFolder folder(Experiment experiment) throws IOException {
-    RunFolder folder = kept.get(experiment);
-    if (folder == null) {
-      folder = RunFolder.create(parent, experiment.name(), Instant.now());
-      stories.put(
-          folder,
-          Run.of(experiment, folder, drivers).perform().stories().stream()
-              .map(Story::withoutContext)
-              .toList());
-      kept.put(experiment, folder);
+    // Two threads may ask at once, one for a finding and one for the sample of a suite.
+    synchronized (locks.computeIfAbsent(experiment, _ -> new Object())) {
+      RunFolder folder = kept.get(experiment);
+      if (folder == null) {
+        folder = RunFolder.create(parent, experiment.name(), Instant.now());
+        stories.put(
+            folder,
+            Run.of(experiment, folder, drivers).perform().stories().stream()
+                .map(Story::withoutContext)
+                .toList());
+        kept.put(experiment, folder);
+      }
+      published.add(folder);
+      return folder;
     }
-    published.add(folder);
-    return folder;
   }
 
   /// Returns the stories of a kept run.

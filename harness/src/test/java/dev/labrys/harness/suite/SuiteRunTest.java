@@ -159,6 +159,7 @@ final class SuiteRunTest {
     }
     run.finish();
 
+    assertThat(RunStore.list(out)).hasSize(1);
     assertThat(RunStore.list(out).getFirst().readOthers())
         .map(Experiment::seed)
         .hasSize(7)
