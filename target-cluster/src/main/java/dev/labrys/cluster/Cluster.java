@@ -176,7 +176,7 @@ public interface Cluster extends Extensible, AutoCloseable {
 
   /// Notices when a node fails on its own.
   interface Supervised {
-    /// Returns the unexpected exits of `node` since the last call. Thread-safe.
+    /// Returns the unexpected exits of `node` since the last call. Any thread may call this method.
     List<UnexpectedExit> takeUnexpectedExits(NodeId node);
 
     /// Returns the next line with one of the [Program#crashMessages] that `node` has logged.

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /// Lets the clients of a pool wait longer than their timeout if the system's replies take that
-/// long. Otherwise a system that is merely slow would look unavailable. Thread-safe.
+/// long. Otherwise a system that is merely slow would look unavailable. This class is thread-safe.
 public final class AdaptiveTimeout {
   private final long maxNanos;
   private final Timeline timeline;

@@ -19,7 +19,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Performs runs on one cluster, and adds up their results. Thread-safe.
+/// Performs runs on one cluster, and adds up their results. This class is thread-safe.
 public final class Campaign {
   private static final int MAX_PROBLEMS = 5;
 

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /// The end of some work. A command has one deadline, and each of its steps derives an earlier one
-/// from it, so the time limit and an interrupt reach all of them. Thread-safe.
+/// from it, so the time limit and an interrupt reach all of them. This class is thread-safe.
 public final class Deadline {
   /// The longest time limit, which is small enough not to overflow in arithmetic on
   /// [System#nanoTime].

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 
-/// Replays runs on the patched library, which is built on first use. Thread-safe.
+/// Replays runs on the patched library, which is built on first use. This class is thread-safe.
 ///
 /// A replay ignores the time limit, because a known bug must not count as new for lack of time.
 final class PatchedReplayer implements Triage.Replayer {

@@ -36,7 +36,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Executes and judges single runs on one cluster, and owns their folders. A simulated run stays in
-/// memory, and is repeated if its folder is needed. Thread-safe.
+/// memory, and is repeated if its folder is needed. This class is thread-safe.
 public final class RunExecutor {
   private final Path parent;
   private final Drivers drivers;

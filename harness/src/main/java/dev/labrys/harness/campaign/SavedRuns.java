@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// Saves and shrinks the runs that show the results of a campaign. A result stands even if that
-/// fails, so errors are only logged. Thread-safe.
+/// fails, so errors are only logged. This class is thread-safe.
 public final class SavedRuns {
   private static final int INEXACT_REPEATS = 10;
 

@@ -6,7 +6,7 @@ import dev.labrys.harness.systemfile.Workspace;
 import java.util.Map;
 
 /// Provides the [Driver] of each cluster, and owns the builds and child processes that their runs
-/// share. A command opens one, and closes it after its last run. Thread-safe.
+/// share. A command opens one, and closes it after its last run. This class is thread-safe.
 public final class Drivers implements AutoCloseable {
   private final Workspace workspace;
 

@@ -126,7 +126,7 @@ final class LivenessProbe {
   }
 
   /// Returns how long the next poll of a node should wait, if the node seems to be stuck. It may
-  /// only be slow to report its status. Thread-safe.
+  /// only be slow to report its status. Any thread may call this method.
   Optional<Duration> pollTimeout(NodeId node) {
     return lagging.contains(node.name())
         ? Optional.of(
@@ -151,7 +151,8 @@ final class LivenessProbe {
     }
   }
 
-  /// Returns whether the next fault would end a judged window before it is decided. Thread-safe.
+  /// Returns whether the next fault would end a judged window before it is decided. Any thread may
+  /// call this method.
   boolean holdsPlan() {
     return holdsPlan;
   }

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
-/// The progress of a run. Thread-safe.
+/// The progress of a run. This class is thread-safe.
 public final class Progress {
   private final LongAdder ok = new LongAdder();
   private final LongAdder failed = new LongAdder();

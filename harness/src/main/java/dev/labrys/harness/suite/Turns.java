@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /// Decides which combination runs next: the first one with the fewest turns. Canaries come first,
-/// followed by the combinations that have not passed for the longest time. Thread-safe.
+/// followed by the combinations that have not passed for the longest time. This class is
+/// thread-safe.
 final class Turns {
   /// Without a budget, a combination that has no verdict gets this many turns for each mix.
   private static final int MAX_ATTEMPTS = 4;

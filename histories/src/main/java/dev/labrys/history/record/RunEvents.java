@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/// The [entries][Entry] of a run so far, indexed for the checks. It only grows. Thread-safe.
+/// The [entries][Entry] of a run so far, indexed for the checks. It only grows. This class is
+/// thread-safe.
 public final class RunEvents {
   private final Setup setup;
   private final List<Timed<?>> entries = new ArrayList<>();

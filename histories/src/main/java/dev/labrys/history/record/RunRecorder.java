@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// Writes the record of a real or simulated run, to files or to memory. Thread-safe.
+/// Writes the record of a real or simulated run, to files or to memory. This class is thread-safe.
 public final class RunRecorder implements Closeable {
   private final RunEvents events;
   private final LongSupplier clock;

@@ -131,7 +131,7 @@ final class Relay implements EventLoop.Handler {
     connection.proceed();
   }
 
-  /// Sets the listener for [#onData]. Thread-safe.
+  /// Sets the listener for [#onData]. Any thread may call this method.
   void intercept(Consumer<Direction> newInterceptor) {
     interceptor = newInterceptor;
   }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /// Distinguishes unexpected exits of a node from those caused by a [dev.labrys.cluster.NodeAction].
-/// Thread-safe.
+/// This class is thread-safe.
 public final class ExitWatch {
   /// The exit codes of a graceful stop: success, `SIGTERM`, and the `SIGKILL` that ends a slow
   /// shutdown.

@@ -66,7 +66,7 @@ final class DebugSession implements Observer {
     return hasStopped;
   }
 
-  /// Ends the wait for a debugger. Thread-safe.
+  /// Ends the wait for a debugger. Any thread may call this method.
   void cancel() {
     isCanceled = true;
   }

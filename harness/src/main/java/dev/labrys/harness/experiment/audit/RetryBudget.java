@@ -44,7 +44,7 @@ final class RetryBudget {
         events, timeline, clock, () -> isOver() || condition.getAsBoolean(), nanos);
   }
 
-  /// Notes that the step has made progress. Thread-safe.
+  /// Notes that the step has made progress. Any thread may call this method.
   void renew() {
     progressNanos = timeline.nowNanos();
   }

@@ -23,7 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Turns systems into nodes that can run, and owns what their runs share: builds, the simulator's
-/// child processes, and the class loaders of clients. Each is created on first use. Thread-safe.
+/// child processes, and the class loaders of clients. Each is created on first use. This class is
+/// thread-safe.
 ///
 /// Methods throw [InvalidInputException] if the settings are invalid, and
 /// [dev.labrys.cluster.SystemMissingException] if the system is not installed.

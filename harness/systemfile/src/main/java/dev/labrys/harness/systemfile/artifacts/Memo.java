@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Results that are computed once for each key. Unlike with [ConcurrentHashMap#computeIfAbsent], a
-/// computation may take minutes without blocking other keys. Thread-safe.
+/// computation may take minutes without blocking other keys. This class is thread-safe.
 public final class Memo<K, V> {
   private final Map<K, Object> locks = new ConcurrentHashMap<>();
   private final Map<K, V> results = new ConcurrentHashMap<>();
