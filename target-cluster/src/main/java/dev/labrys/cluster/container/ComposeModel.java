@@ -3,6 +3,7 @@ package dev.labrys.cluster.container;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.host.Subnet;
 import java.io.IOException;
@@ -49,11 +50,12 @@ final class ComposeModel {
           "SETGID",
           "SETUID");
 
-  /// Compose runs these hooks, so they would be skipped when a fault restarts a node. If a health
-  /// check starts just as its container is paused, the engine can't resume or inspect that
-  /// container until the check times out. The default of 30 s would spoil the run.
-  private static final String HEALTH_CHECK_TIMEOUT = "8s";
+  /// The timeout of a node's health check, unless the service sets one. If a check starts just as
+  /// its container is paused, the engine can't resume or inspect that container until the check
+  /// times out. The engine's default of 30 s would spoil the run.
+  private static final TextNode HEALTH_CHECK_TIMEOUT = TextNode.valueOf("8s");
 
+  /// Compose runs these hooks, so they would be skipped when a fault restarts a node.
   private static final List<String> HOOKS = List.of("pre_start", "post_start", "pre_stop");
 
   private final ComposeSpec spec;
@@ -242,7 +244,7 @@ final class ComposeModel {
     if (spec.nodeServices().contains(name)) {
       // The engine must not hide a crash.
       service.put("restart", "no").withObjectProperty("deploy").remove("restart_policy");
-      service.withObjectProperty("healthcheck").put("timeout", HEALTH_CHECK_TIMEOUT);
+      service.withObjectProperty("healthcheck").putIfAbsent("timeout", HEALTH_CHECK_TIMEOUT);
     }
   }
 

@@ -66,6 +66,15 @@ final class ComposeModelTest {
   }
 
   @Test
+  void keepsTheTimeoutThatAHealthCheckSets() throws IOException {
+    JsonNode copy =
+        model("", "{'services': {'db': {'healthcheck': {'timeout': '12s'}}}}")
+            .isolated(run, NETWORK, scratch);
+
+    assertThat(copy.at("/services/db/healthcheck/timeout").asText()).isEqualTo("12s");
+  }
+
+  @Test
   void sharesNoNameOrVolumeWithTheOriginal() throws IOException {
     JsonNode copy =
         model(
