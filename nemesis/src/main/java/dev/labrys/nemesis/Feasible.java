@@ -90,13 +90,18 @@ public record Feasible(List<RandomFaults> faults, List<Unsupported> unsupported)
         .toList();
   }
 
-  /// Checks that no fault is unsupported.
+  /// Checks that no fault is unsupported. The error gives each reason once.
   ///
   /// @throws UnsupportedOperationException if `unsupported` is not empty
   public static void requireNone(List<Unsupported> unsupported) {
     if (!unsupported.isEmpty()) {
+      Map<String, String> namesByReason = new LinkedHashMap<>();
+      unsupported.forEach(each ->
+          namesByReason.merge(each.reason(), each.name(), (all, next) -> all + ", " + next));
       throw new UnsupportedOperationException(
-          unsupported.stream().map(Unsupported::toString).collect(Collectors.joining("\n")));
+          namesByReason.entrySet().stream()
+              .map(group -> new Unsupported(group.getValue(), group.getKey()).toString())
+              .collect(Collectors.joining("\n")));
     }
   }
 }
