@@ -10,6 +10,7 @@ public record Address(String host, int port) {
   private static final int PORT_COUNT = 1 << 16;
   private static final int CONNECT_TIMEOUT_MILLIS = 200;
   private static final int READ_TIMEOUT_MILLIS = 50;
+  private static final int REACTION_TIMEOUT_MILLIS = 300;
 
   public Address {
     if (host.isBlank()) {
@@ -23,20 +24,73 @@ public record Address(String host, int port) {
   /// Returns whether a server accepts a connection and keeps it open. A proxy without a live
   /// upstream accepts connections but closes them immediately.
   public boolean isOpen() {
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MILLIS);
-      socket.setSoTimeout(READ_TIMEOUT_MILLIS);
-      return remainsOpen(socket);
-    } catch (IOException e) {
-      return false;
+    try (Connection connection = connect()) {
+      return connection.isOpen();
     }
   }
 
-  private static boolean remainsOpen(Socket socket) throws IOException {
+  /// Returns whether the server behind this address is running, whatever its protocol. The kernel
+  /// accepts connections even for a paused process, but only a running one reacts when a client
+  /// hangs up: it closes its own side, or sends something.
+  public boolean reacts() {
+    try (Connection connection = connect()) {
+      return connection.reactsToHangUp();
+    }
+  }
+
+  /// Returns a connection on which nothing is sent. It is not open if it could not be established.
+  public Connection connect() {
+    Connection connection = new Connection();
     try {
-      return socket.getInputStream().read() >= 0;
-    } catch (SocketTimeoutException e) {
-      return true;
+      connection.socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MILLIS);
+    } catch (IOException e) {
+      connection.close();
+    }
+    return connection;
+  }
+
+  /// An idle connection to a server. It ends with the server's process, even if another process
+  /// takes over the port at once.
+  public static final class Connection implements AutoCloseable {
+    /// The most that is read of a server's greeting.
+    private static final int MAX_GREETING_BYTES = 1 << 16;
+
+    private final Socket socket = new Socket();
+
+    private Connection() {}
+
+    public boolean isOpen() {
+      try {
+        socket.setSoTimeout(READ_TIMEOUT_MILLIS);
+        return socket.getInputStream().readNBytes(MAX_GREETING_BYTES).length == MAX_GREETING_BYTES;
+      } catch (SocketTimeoutException e) {
+        return true;
+      } catch (IOException e) {
+        return false;
+      }
+    }
+
+    private boolean reactsToHangUp() {
+      try {
+        socket.shutdownOutput();
+        socket.setSoTimeout(REACTION_TIMEOUT_MILLIS);
+        int _ = socket.getInputStream().read();
+        return true;
+      } catch (SocketTimeoutException e) {
+        return false;
+      } catch (IOException e) {
+        // A reset is a reaction, but a refused connection is none.
+        return socket.isConnected();
+      }
+    }
+
+    @Override
+    public void close() {
+      try {
+        socket.close();
+      } catch (IOException e) {
+        // Nothing was sent, so nothing is lost.
+      }
     }
   }
 

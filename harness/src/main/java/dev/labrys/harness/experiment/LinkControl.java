@@ -45,6 +45,7 @@ final class LinkControl {
   private static final int REQUESTS_PER_SECOND = 200;
   private static final Duration STEP = Duration.ofMillis(10);
 
+  private final RunContext context;
   private final Cluster cluster;
   private final Timeline timeline;
   private final RunRecorder recorder;
@@ -55,7 +56,8 @@ final class LinkControl {
   /// The time at which the latest of those writes was sent.
   private final AtomicLong lastWriteNanos = new AtomicLong();
 
-  LinkControl(Cluster cluster, Timeline timeline, RunRecorder recorder) {
+  LinkControl(RunContext context, Cluster cluster, Timeline timeline, RunRecorder recorder) {
+    this.context = context;
     this.cluster = cluster;
     this.timeline = timeline;
     this.recorder = recorder;
@@ -87,6 +89,11 @@ final class LinkControl {
         || !FaultCoverage.countsFaultBetweenNodes(events)) {
       return;
     }
+    if (cluster.constraints().minUntouched() > 0) {
+      recorder.record(new Entry.LinksTested(Entry.LinkTest.FORBIDDEN));
+      return;
+    }
+    context.progress().step("checking that the nodes can't bypass their links");
     OperationRecorder unrecorded =
         new OperationRecorder(Recorder.to(_ -> {}, timeline::nowNanos), false);
     try (ClientPool pool = connect.apply(unrecorded)) {
@@ -98,6 +105,14 @@ final class LinkControl {
       });
       var _ = pool.resume(load, Pace.fixed(REQUESTS_PER_SECOND));
       recorder.record(new Entry.LinksTested(test(events.setup())));
+      // An existing cluster must serve again before Labrys removes its keys and leaves.
+      if (context.experiment().cluster().running().isPresent()) {
+        long healedNanos = timeline.nowNanos();
+        if (!await(() -> lastWriteNanos.get() > healedNanos, patienceNanos(events.setup()))) {
+          recorder.record(
+              new Entry.Deviation("no write succeeded after all links had been cut and healed"));
+        }
+      }
     }
   }
 
@@ -105,7 +120,7 @@ final class LinkControl {
     long startNanos = timeline.nowNanos();
     while (writes.get() < MIN_WRITES) {
       int before = writes.get();
-      if (!await(() -> writes.get() > before, MAX_BOUNDS * setup.recoveryNanos())) {
+      if (!await(() -> writes.get() > before, patienceNanos(setup))) {
         return Entry.LinkTest.UNDECIDED;
       }
     }
@@ -119,6 +134,10 @@ final class LinkControl {
     } finally {
       cluster.network(Map.of());
     }
+  }
+
+  private static long patienceNanos(Setup setup) {
+    return MAX_BOUNDS * setup.recoveryNanos();
   }
 
   private static boolean await(BooleanSupplier condition, long nanos) throws InterruptedException {

@@ -249,9 +249,6 @@ final class RealRun {
         || experiment.cluster().tested().hasJavaClient()) {
       recorder.record(new Entry.GatewaysUsed());
     }
-    if (experiment.cluster().undoesKills()) {
-      recorder.record(new Entry.KillsUndone());
-    }
     context.recordConfiguration(recorder, version.or(driver::version));
     version.ifPresent(
         text -> recorder.record(new Entry.Remark("tested %s %s".formatted(system, text))));

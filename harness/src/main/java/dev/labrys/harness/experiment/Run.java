@@ -144,14 +144,14 @@ public final class Run {
     return context.progress();
   }
 
-  /// Returns whether the cluster has not recovered, and the run is waiting for the evidence.
-  /// Thread-safe.
+  /// Returns whether the cluster has not recovered, and the run is waiting for the evidence. Any
+  /// thread may call this method.
   public boolean isConfirmingOutage() {
     return context.isConfirmingOutage();
   }
 
   /// Stops the run early: pending operations complete, faults are healed, and the run is judged. A
-  /// real run is interrupted if this takes more than two seconds. Thread-safe.
+  /// real run is interrupted if this takes more than two seconds. Any thread may call this method.
   public void stop() {
     context.stop();
   }
@@ -347,12 +347,9 @@ public final class Run {
         Audit.Load load = new Audit.Load(clients, completions.get(), context::isStopped);
         new Audit(experiment, cluster, connector, recorder, timeline, clock, load).perform();
       }
-      // The simulator carries all messages itself, and an existing cluster must keep a majority.
-      if (!recorder.events().setup().has(Guarantee.EXACT_RECORD)
-          && experiment.cluster().running().isEmpty()
-          && !context.isStopped()) {
-        progress.step("checking that the nodes can't bypass their links");
-        new LinkControl(cluster, timeline, recorder)
+      // The simulator carries all messages itself.
+      if (!recorder.events().setup().has(Guarantee.EXACT_RECORD) && !context.isStopped()) {
+        new LinkControl(context, cluster, timeline, recorder)
             .perform(
                 clients,
                 unrecorded ->

@@ -73,7 +73,7 @@ public final class RunContext {
         requestedFaults(),
         !cluster.notTolerated().contains(Hazard.POWER_LOSS),
         promises(),
-        cluster.isOnKubernetes());
+        cluster.hasExternalRestarts());
   }
 
   private Setup.FaultSource faultSource() {
@@ -147,7 +147,7 @@ public final class RunContext {
     isConfirmingOutage = isConfirming;
   }
 
-  /// Requests the run to stop. Thread-safe.
+  /// Requests the run to stop. Any thread may call this method.
   void stop() {
     isCancelled = true;
   }
@@ -160,7 +160,7 @@ public final class RunContext {
     endsAtViolation = enabled;
   }
 
-  /// Stops a fail-fast run, because a violation was found. Thread-safe.
+  /// Stops a fail-fast run, because a violation was found. Any thread may call this method.
   void onViolation() {
     if (endsAtViolation) {
       isViolated = true;

@@ -104,9 +104,6 @@ public sealed interface Entry {
   /// Each client is tied to one node, and these nodes have none.
   record NodesWithoutClients(List<String> nodes) implements Entry {}
 
-  /// A supervisor restarts a killed node at once, and does not wait until the fault is healed.
-  record KillsUndone() implements Entry {}
-
   /// The system file allows a node this much time to start.
   record StartTimeout(long nanos) implements Entry {}
 
@@ -267,7 +264,9 @@ public sealed interface Entry {
     /// A write succeeded while the links were cut.
     BYPASSED,
     /// Writes did not succeed even with healthy links.
-    UNDECIDED
+    UNDECIDED,
+    /// The links were not cut, because the cluster must keep a majority.
+    FORBIDDEN
   }
 
   /// The last hash that a node has reported to the audit.

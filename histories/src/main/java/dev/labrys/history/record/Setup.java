@@ -15,7 +15,7 @@ import java.util.TreeMap;
 ///   recorded as
 /// @param toleratesPowerLoss whether the system claims to survive the loss of unsynced writes
 /// @param promises what the system tolerates beyond what every Raft must
-/// @param hasExternalRestarts whether an orchestrator decides when a halted node runs again
+/// @param hasExternalRestarts whether a supervisor decides when a halted node runs again
 public record Setup(
     List<String> nodes,
     List<ModelCheck> checks,

@@ -123,7 +123,6 @@ final class RunRecordTest {
           new Entry.ErrorInjected("n1"),
           new Entry.GatewaysUsed(),
           new Entry.NodesWithoutClients(List.of("n2")),
-          new Entry.KillsUndone(),
           new Entry.HostExhausted("memory"),
           new Entry.ResourcesUsed("n1", 7, new TreeMap<>(Map.of(Resource.MEMORY, 1L << 33))),
           new Entry.ReplicaAbsent("n1"),

@@ -344,7 +344,7 @@ public record ClusterFile(
   }
 
   /// Returns whether a supervisor restarts killed nodes, because Labrys has no command for that.
-  public boolean undoesKills() {
+  public boolean hasExternalRestarts() {
     return kubernetes.isPresent()
         || !(commands.containsKey(NodeCommand.START) || local.containsKey(NodeCommand.START));
   }

@@ -78,7 +78,7 @@ public final class RunningCluster
     this.capabilities = capabilities(pods, program, facts);
     RunTag run = RunTag.next();
     for (NodeId node : file.nodes().keySet()) {
-      nodes.put(node, new RunningNode(file, node, pods.pod(node), run, () -> responds(node)));
+      nodes.put(node, new RunningNode(file, node, pods.pod(node), run, () -> reportsStatus(node)));
     }
     this.shutdownCleanup =
         new ShutdownCleanup(
@@ -214,13 +214,13 @@ public final class RunningCluster
     return capabilities;
   }
 
-  /// Returns the constraints of this cluster. Signals to pods are verified. Kubernetes may restart
-  /// them early, though, so it cannot be known that all are down at once.
+  /// Returns the constraints of this cluster. Kills and pauses are verified. A supervisor may
+  /// restart nodes early, though, so it cannot be known that all are down at once.
   @Override
   public Constraints constraints() {
     return new Constraints(
         file.allowMajorityLoss() ? 0 : nodes.size() / 2 + 1,
-        file.kubernetes().isPresent() && !file.allowMajorityLoss(),
+        !(file.hasExternalRestarts() && file.allowMajorityLoss()),
         file.kubernetes().isPresent() ? Pod.RESTART_TIMEOUT : Duration.ZERO,
         Constraints.DEFAULT.pollInterval());
   }
@@ -327,8 +327,8 @@ public final class RunningCluster
     return status;
   }
 
-  /// Returns whether a node responds. Assumes that it does if it has never reported a status.
-  private boolean responds(NodeId node) {
+  /// Returns whether a node reports its status, or has never done so.
+  private boolean reportsStatus(NodeId node) {
     return status(node).isPresent() || !nodesWithStatus.contains(node);
   }
 

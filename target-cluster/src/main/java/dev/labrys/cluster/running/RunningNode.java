@@ -1,5 +1,6 @@
 package dev.labrys.cluster.running;
 
+import dev.labrys.cluster.Address;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
@@ -23,7 +24,8 @@ import java.util.function.BooleanSupplier;
 
 /// A node of a running cluster, controlled by the commands in its [ClusterFile].
 ///
-/// Before a fault is injected, the command that undoes it is registered with an [UndoTimer].
+/// Before a fault is injected, the command that undoes it is registered with an [UndoTimer]. A
+/// command may succeed and yet miss the server, so an action fails unless the node falls silent.
 final class RunningNode {
   private static final String NETWORK = "network";
 
@@ -31,12 +33,16 @@ final class RunningNode {
   private static final Duration START_TIMEOUT = Duration.ofSeconds(45);
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration REACTION_TIMEOUT = Duration.ofSeconds(1);
 
   private final ClusterFile file;
   private final NodeId id;
   private final ClusterFile.Host host;
   private final RunTag run;
-  private final BooleanSupplier isResponsive;
+  private final BooleanSupplier reportsStatus;
+
+  /// Whether the node has ever [reacted][Address#reacts]. Otherwise, its silence proves nothing.
+  private boolean hasReacted;
 
   private final Map<Shell, UndoTimer> timers = new ConcurrentHashMap<>();
 
@@ -61,14 +67,14 @@ final class RunningNode {
   /// The script that was last applied to the links; empty if they are healthy.
   private String linkRules = "";
 
-  /// @param isResponsive checks whether the node responds; a paused node still accepts connections
+  /// @param reportsStatus checks whether the node reports its status; true if it never has
   RunningNode(
-      ClusterFile file, NodeId id, Optional<Pod> pod, RunTag run, BooleanSupplier isResponsive) {
+      ClusterFile file, NodeId id, Optional<Pod> pod, RunTag run, BooleanSupplier reportsStatus) {
     this.file = file;
     this.id = id;
     this.host = file.host(id);
     this.run = run;
-    this.isResponsive = isResponsive;
+    this.reportsStatus = reportsStatus;
     this.pod = pod;
   }
 
@@ -115,7 +121,7 @@ final class RunningNode {
       case START -> start();
       case STOP -> terminate(command(NodeCommand.STOP).isPresent());
       case KILL -> terminate(false);
-      case PAUSE -> pause();
+      case PAUSE -> halt(NodeCommand.PAUSE, NodeCommand.RESUME);
       case RESUME -> resume(state != NodeState.PAUSED);
       case CUT_POWER ->
           throw new UnsupportedOperationException(
@@ -136,7 +142,7 @@ final class RunningNode {
     if (start.isPresent()) {
       start.get().run();
     }
-    if (!Await.until(START_TIMEOUT, () -> host.client().isOpen() && isResponsive.getAsBoolean())) {
+    if (!Await.until(START_TIMEOUT, this::responds)) {
       throw new IOException(
           "%s does not respond at %s; %s"
               .formatted(
@@ -160,22 +166,37 @@ final class RunningNode {
       resume(true);
     }
     String container = pod.map(each -> each.state().containerId()).orElse("");
-    inject(graceful ? NodeCommand.STOP : NodeCommand.KILL, NodeCommand.START);
+    halt(graceful ? NodeCommand.STOP : NodeCommand.KILL, NodeCommand.START);
     killedContainer = container;
+  }
+
+  /// Runs a command that ends or pauses the server, and waits until its effect can be seen.
+  private void halt(NodeCommand command, NodeCommand undo) throws IOException {
     if (pod.isPresent()) {
-      // The command has verified that the processes are gone.
+      // The commands for pods verify the state of the processes.
+      inject(command, undo);
       return;
     }
-    // A published container port may accept connections while nothing listens behind it.
-    if (!Await.until(STOP_TIMEOUT, () -> !host.client().isOpen() || !isResponsive.getAsBoolean())) {
-      remarks.add(
-          "%s accepted clients soon after it was terminated: the command has no effect, or something restarts it at once"
-              .formatted(id));
+    hasReacted = hasReacted || Await.until(REACTION_TIMEOUT, host.client()::reacts);
+    try (Address.Connection connection = host.client().connect()) {
+      inject(command, undo);
+      // A supervisor may restart the server before its absence can be seen.
+      boolean hasExited = command != NodeCommand.PAUSE && !connection.isOpen();
+      if (!hasExited && !Await.until(STOP_TIMEOUT, () -> !responds())) {
+        throw new IOException(
+            ("the server still seems to run at %s after the '%s' command: check that the command"
+                 + " reaches the server, and that the address is not that of a load balancer")
+                .formatted(host.client(), command));
+      }
     }
   }
 
-  private void pause() throws IOException {
-    inject(NodeCommand.PAUSE, NodeCommand.RESUME);
+  /// Returns whether the node shows every sign of life that it has shown before. No single sign is
+  /// enough, because a proxy may accept connections, and a gateway may repeat the last status.
+  private boolean responds() {
+    return host.client().isOpen()
+        && (!hasReacted || host.client().reacts())
+        && reportsStatus.getAsBoolean();
   }
 
   /// @param ignoreFailure whether the command may fail because the node might not be paused

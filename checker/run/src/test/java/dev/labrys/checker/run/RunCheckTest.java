@@ -70,6 +70,22 @@ final class RunCheckTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"true, true, VALID", "false, false, VALID", "true, false, VACUOUS"})
+  void withoutTheControlACutCountsOnlyIfEachNodeCanBeSeen(
+      boolean hasGateways, boolean hasStatuses, Status expected) {
+    if (hasGateways) {
+      run.record(new Entry.GatewaysUsed());
+    }
+    if (hasStatuses) {
+      RunScript.NODES.forEach(node -> run.follower(node, 1));
+    }
+    recordValidRun();
+    run.record(new Entry.LinksTested(Entry.LinkTest.FORBIDDEN));
+
+    assertThat(run.result("faults").status()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
   @CsvSource({"n2 n3 n4 n5, true, VALID", "n3 n4 n5, true, VACUOUS", "n2 n3 n4 n5, false, VACUOUS"})
   void restartedLeaderMayStayOnlyIfItIsTheSoleVoter(
       String demoted, boolean isInTime, Status expected) {

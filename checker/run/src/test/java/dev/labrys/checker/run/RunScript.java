@@ -79,6 +79,15 @@ public final class RunScript {
   }
 
   public static RunScript promising(Tolerance... promises) {
+    return real(List.of(promises), false);
+  }
+
+  /// Returns the script of a run whose killed nodes are restarted by a supervisor.
+  public static RunScript supervised() {
+    return real(List.of(), true);
+  }
+
+  private static RunScript real(List<Tolerance> promises, boolean hasExternalRestarts) {
     Setup plain = setup(NODES, "register", true, Map.of());
     return new RunScript(
         new Setup(
@@ -90,8 +99,8 @@ public final class RunScript {
             plain.faultSource(),
             Map.of(),
             true,
-            List.of(promises),
-            false));
+            promises,
+            hasExternalRestarts));
   }
 
   /// Sets the time of the following steps.

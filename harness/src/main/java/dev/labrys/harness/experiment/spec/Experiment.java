@@ -168,14 +168,9 @@ public record Experiment(
           Optional.of(running));
     }
 
-    /// Returns whether the nodes are pods.
-    public boolean isOnKubernetes() {
-      return running.flatMap(ClusterFile::kubernetes).isPresent();
-    }
-
     /// Returns whether something other than Labrys restarts a killed node, at once.
-    public boolean undoesKills() {
-      return running.filter(ClusterFile::undoesKills).isPresent();
+    public boolean hasExternalRestarts() {
+      return running.filter(ClusterFile::hasExternalRestarts).isPresent();
     }
 
     /// Returns the names of the nodes.
@@ -309,7 +304,7 @@ public record Experiment(
     }
 
     private boolean lasts(Fault fault) {
-      return !undoesKills() || !fault.has(FaultEffect.STOPS_PROCESS);
+      return !hasExternalRestarts() || !fault.has(FaultEffect.STOPS_PROCESS);
     }
 
     /// Returns the configuration of nodes that the run starts.

@@ -34,6 +34,8 @@ final class FaultLeaks {
   /// briefly.
   private static final int MIN_ADVANCES = 5;
 
+  private static final String LINKS_NOT_TESTED = "links not tested";
+
   private final RunRecord record;
   private final List<String> nodes;
   private final List<Request> writes;
@@ -76,7 +78,27 @@ final class FaultLeaks {
                               + " ip' in the system file), or a node acknowledges writes without a"
                               + " quorum"));
               case UNDECIDED -> Optional.of(untestedLinks(test.nanos()));
+              case FORBIDDEN -> seesEachNode() ? Optional.empty() : Optional.of(unseenLinks());
             });
+  }
+
+  /// Returns whether the record would show it if an isolated node kept committing.
+  private boolean seesEachNode() {
+    return !usesGateways() || nodes.stream().allMatch(record.events()::hasReportedStatus);
+  }
+
+  private boolean usesGateways() {
+    return !record.events().all(Entry.GatewaysUsed.class).isEmpty();
+  }
+
+  private static CheckResult unseenLinks() {
+    return new CheckResult.StatusOnly(
+        FaultCoverage.CHECKER,
+        Status.VACUOUS,
+        LINKS_NOT_TESTED,
+        "it is not known whether the network faults worked, because not every node reports its"
+            + " status: implement 'status', or set 'allow-majority-loss: yes' so that Labrys can"
+            + " cut all links once as a control");
   }
 
   /// Other runs must not make up for one whose cluster was healthy, and yet served no write.
@@ -92,7 +114,7 @@ final class FaultLeaks {
     return new Health(record.events()).hadBound(fromNanos, nanos, _ -> true)
         ? anomaly("no write after the audit", reason)
         : new CheckResult.StatusOnly(
-            FaultCoverage.CHECKER, Status.VACUOUS, "links not tested", reason);
+            FaultCoverage.CHECKER, Status.VACUOUS, LINKS_NOT_TESTED, reason);
   }
 
   private Optional<CheckResult> findWriteWhileAllHalted() {
@@ -121,9 +143,7 @@ final class FaultLeaks {
   /// statuses count, because a gateway may repeat the last one. The check is skipped if a
   /// supervisor may have replaced the node.
   private Optional<CheckResult> findAnswerWhileHalted(RecordedFault halt) {
-    boolean isStop =
-        halt.has(FaultEffect.STOPS_PROCESS)
-            && record.events().all(Entry.KillsUndone.class).isEmpty();
+    boolean isStop = halt.has(FaultEffect.STOPS_PROCESS);
     if (!(isStop || halt.has(FaultEffect.PAUSES_PROCESS)) || record.setup().hasExternalRestarts()) {
       return Optional.empty();
     }
@@ -172,8 +192,7 @@ final class FaultLeaks {
   /// Returns whether `node` kept acknowledging requests during a fault. This is never assumed with
   /// gateways, because a gateway may pass a request to any node.
   private boolean keptServing(String node, RecordedFault fault) {
-    return record.events().all(Entry.GatewaysUsed.class).isEmpty()
-        && keptAcknowledging(fault, node::equals);
+    return !usesGateways() && keptAcknowledging(fault, node::equals);
   }
 
   private boolean keptAcknowledging(RecordedFault fault, Predicate<String> senders) {

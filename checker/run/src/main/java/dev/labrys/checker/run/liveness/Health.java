@@ -130,7 +130,7 @@ public final class Health {
   public boolean lacksMinority(Window window) {
     return !window.isWhole()
         && window.hasClients()
-        && (events.all(Entry.KillsUndone.class).isEmpty()
+        && (!setup.hasExternalRestarts()
             || events.faults().stream()
                 .filter(fault -> fault.has(FaultEffect.STOPS_PROCESS))
                 .noneMatch(fault ->

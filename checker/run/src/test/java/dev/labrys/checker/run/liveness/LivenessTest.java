@@ -70,8 +70,9 @@ final class LivenessTest {
   @ParameterizedTest
   @CsvSource({"STOPS_PROCESS, VACUOUS", "PAUSES_PROCESS, VALID"})
   void aNodeThatASupervisorRestartsIsNotAway(FaultEffect effect, Status expected) {
+    run = RunScript.supervised();
+    start();
     run.record(new Entry.MinorityLossPlanned());
-    run.record(new Entry.KillsUndone());
     long fault = run.inject("n5", effect);
     until(8, this::serve);
     run.heal(fault);
