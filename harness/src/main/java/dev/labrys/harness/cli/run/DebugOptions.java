@@ -106,7 +106,8 @@ final class DebugOptions {
     }
   }
 
-  private static DebugSession.Stop inStory(String argument, RunFolder run, Terminal terminal)
+  /// Returns the stop that `argument` names in the story of `run`, and prints that story.
+  static DebugSession.Stop inStory(String argument, RunFolder run, Terminal terminal)
       throws IOException {
     boolean wantsOrigin = argument.startsWith(MESSAGE);
     String step = wantsOrigin ? argument.substring(MESSAGE.length()) : argument;
