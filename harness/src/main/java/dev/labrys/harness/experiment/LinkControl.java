@@ -7,11 +7,11 @@ import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecorder;
-import dev.labrys.history.record.Setup;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.OperationRecorder;
 import dev.labrys.workload.Pace;
@@ -19,10 +19,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// The control for the network faults of a real run: while all links between the nodes are cut, no
@@ -32,6 +32,9 @@ import java.util.function.Function;
 /// Writes can also fail for other reasons, such as a comparison that does not match. So the control
 /// resumes the load, and cuts the links only once several writes have succeeded. It then waits for
 /// as long as those took, and for another election timeout.
+///
+/// An existing cluster may have to keep a majority. Then only one follower is cut off, and its
+/// commit index must stand still while a write succeeds.
 ///
 /// The control follows the audit, so it does not disturb the test, and its requests are not part of
 /// the history.
@@ -44,16 +47,15 @@ final class LinkControl {
 
   private static final int REQUESTS_PER_SECOND = 200;
   private static final Duration STEP = Duration.ofMillis(10);
+  private static final Duration STATUS_DELAY = Duration.ofSeconds(1);
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
   private final RunContext context;
   private final Cluster cluster;
   private final Timeline timeline;
   private final RunRecorder recorder;
 
-  /// The number of writes of the control that have changed the state.
-  private final AtomicInteger writes = new AtomicInteger();
-
-  /// The time at which the latest of those writes was sent.
+  /// The time at which the control sent its latest write that has changed the state.
   private final AtomicLong lastWriteNanos = new AtomicLong();
 
   LinkControl(RunContext context, Cluster cluster, Timeline timeline, RunRecorder recorder) {
@@ -89,62 +91,96 @@ final class LinkControl {
         || !FaultCoverage.countsFaultBetweenNodes(events)) {
       return;
     }
-    if (cluster.constraints().minUntouched() > 0) {
-      recorder.record(new Entry.LinksTested(Entry.LinkTest.FORBIDDEN));
-      return;
-    }
     context.progress().step("checking that the nodes can't bypass their links");
     OperationRecorder unrecorded =
         new OperationRecorder(Recorder.to(_ -> {}, timeline::nowNanos), false);
+    Optional<ClusterFile> existing = context.experiment().cluster().running();
     try (ClientPool pool = connect.apply(unrecorded)) {
       pool.onRequest(request -> {
         if (request.hasChangedState()) {
           lastWriteNanos.accumulateAndGet(request.interval().fromNanos(), Math::max);
-          writes.incrementAndGet();
         }
       });
-      var _ = pool.resume(load, Pace.fixed(REQUESTS_PER_SECOND));
-      recorder.record(new Entry.LinksTested(test(events.setup())));
+      int rate =
+          Math.min(
+              REQUESTS_PER_SECOND, existing.map(ClusterFile::maxRate).orElse(Integer.MAX_VALUE));
+      var _ = pool.resume(load, Pace.fixed(rate));
+      Entry.LinkTest result = test();
+      recorder.record(new Entry.LinksTested(result));
       // An existing cluster must serve again before Labrys removes its keys and leaves.
-      if (context.experiment().cluster().running().isPresent()) {
-        long healedNanos = timeline.nowNanos();
-        if (!await(() -> lastWriteNanos.get() > healedNanos, patienceNanos(events.setup()))) {
-          recorder.record(
-              new Entry.Deviation("no write succeeded after all links had been cut and healed"));
-        }
+      if (existing.isPresent() && result != Entry.LinkTest.UNDECIDED && !awaitNewWrite()) {
+        recorder.record(new Entry.Deviation("writes did not resume after the test of the links"));
       }
     }
   }
 
-  private Entry.LinkTest test(Setup setup) throws IOException, InterruptedException {
+  private Entry.LinkTest test() throws IOException, InterruptedException {
     long startNanos = timeline.nowNanos();
-    while (writes.get() < MIN_WRITES) {
-      int before = writes.get();
-      if (!await(() -> writes.get() > before, patienceNanos(setup))) {
+    for (int write = 0; write < MIN_WRITES; write++) {
+      if (!awaitNewWrite()) {
         return Entry.LinkTest.UNDECIDED;
       }
     }
-    long waitNanos = timeline.nowNanos() - startNanos + setup.electionNanos();
     try {
-      cluster.network(isolating(cluster.nodes(), cluster));
-      long cutNanos = timeline.nowNanos();
-      return await(() -> lastWriteNanos.get() > cutNanos, waitNanos)
-          ? Entry.LinkTest.BYPASSED
-          : Entry.LinkTest.NEEDED;
+      return cluster.constraints().minUntouched() == 0
+          ? cutAllLinks(
+              timeline.nowNanos() - startNanos + recorder.events().setup().electionNanos())
+          : cutOffOneNode();
     } finally {
       cluster.network(Map.of());
     }
   }
 
-  private static long patienceNanos(Setup setup) {
-    return MAX_BOUNDS * setup.recoveryNanos();
+  private Entry.LinkTest cutAllLinks(long nanos) throws IOException, InterruptedException {
+    cluster.network(isolating(cluster.nodes(), cluster));
+    return awaitNewWrite(nanos) ? Entry.LinkTest.BYPASSED : Entry.LinkTest.NEEDED;
   }
 
-  private static boolean await(BooleanSupplier condition, long nanos) throws InterruptedException {
-    for (long waited = 0; waited < nanos && !condition.getAsBoolean(); waited += STEP.toNanos()) {
+  private Entry.LinkTest cutOffOneNode() throws IOException, InterruptedException {
+    Optional<NodeId> leader = cluster.leader();
+    Optional<NodeId> chosen =
+        cluster.nodes().reversed().stream()
+            .filter(node -> !leader.equals(Optional.of(node)) && commitIndex(node).isPresent())
+            .findFirst();
+    if (chosen.isEmpty()) {
+      return Entry.LinkTest.IMPOSSIBLE;
+    }
+    cluster.network(isolating(List.of(chosen.get()), cluster));
+    // The node may still have messages in its buffers.
+    Thread.sleep(STATUS_DELAY);
+    Optional<Long> before = commitIndex(chosen.get());
+    if (!awaitNewWrite()) {
+      return Entry.LinkTest.UNDECIDED;
+    }
+    // A follower learns of a commit only with the leader's next message.
+    Thread.sleep(STATUS_DELAY);
+    // Some servers report no status while they are cut off.
+    boolean hasAdvanced =
+        before.flatMap(old -> commitIndex(chosen.get()).filter(index -> index > old)).isPresent();
+    return hasAdvanced ? Entry.LinkTest.BYPASSED_BY_NODE : Entry.LinkTest.NEEDED;
+  }
+
+  private Optional<Long> commitIndex(NodeId node) {
+    return cluster
+        .as(Cluster.Addressable.class)
+        .status(node, STATUS_TIMEOUT)
+        .map(status -> status.log().committed())
+        .filter(index -> index >= 0);
+  }
+
+  private boolean awaitNewWrite() throws InterruptedException {
+    return awaitNewWrite(MAX_BOUNDS * recorder.events().setup().recoveryNanos());
+  }
+
+  /// Waits until a write that is sent from now on has changed the state.
+  private boolean awaitNewWrite(long nanos) throws InterruptedException {
+    long fromNanos = timeline.nowNanos();
+    for (long waited = 0;
+        waited < nanos && lastWriteNanos.get() <= fromNanos;
+        waited += STEP.toNanos()) {
       // Unlike Await, this counts steps, so that a stall of the host does not use up the time.
       Thread.sleep(STEP);
     }
-    return condition.getAsBoolean();
+    return lastWriteNanos.get() > fromNanos;
   }
 }

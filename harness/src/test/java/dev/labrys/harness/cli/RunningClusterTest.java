@@ -109,6 +109,26 @@ final class RunningClusterTest {
     }
   }
 
+  /// A bridge leaves every node connected to a majority, so only the control can show its effect.
+  @Test
+  void passesOnlyIfCutsMatchTheAddressesOfTheNodes() throws IOException {
+    try (Hosts hosts = Hosts.start(folder, RunningClusterTest::etcd)) {
+      Path file = hosts.describe("etcd", 2379, "allow-faults: hosts\n");
+      Address first = new Address(hosts.address(1), 2379);
+      await(() -> post(first, "/v3/kv/put", "{\"key\":\"%s\",\"value\":\"%1$s\"}", "labrys"));
+      String[] options = {"--time", "12s", "--faults", "split:layout=bridge"};
+
+      CommandLineResult right = run(file, options);
+      Files.writeString(
+          file,
+          Files.readString(file).replaceAll("peer: \"?[\\d.]+\\.(\\d+)\"?", "peer: 192.0.2.$1"));
+      CommandLineResult wrong = run(file, options);
+
+      assertThat(right.exitCode()).as("%s", right).isZero();
+      assertThat(wrong.out()).startsWith("INCONCLUSIVE").contains("kept committing");
+    }
+  }
+
   private CommandLineResult run(Path file, String... options) {
     List<String> arguments =
         new ArrayList<>(List.of("run", file.toString(), "--workload", "register"));

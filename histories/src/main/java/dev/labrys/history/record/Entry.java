@@ -254,19 +254,21 @@ public sealed interface Entry {
   record AuditEnded() implements Entry {}
 
   /// After the audit, the load was resumed without being recorded, first with healthy links, and
-  /// then with all links between the nodes cut.
+  /// then with all links between the nodes cut, or those of one node if a majority must remain.
   record LinksTested(LinkTest result) implements Entry {}
 
   /// Whether writes need the links between the nodes.
   enum LinkTest {
-    /// Writes succeeded until the links were cut.
+    /// Writes succeeded, and the cut stopped them, or kept them from the isolated node.
     NEEDED,
     /// A write succeeded while the links were cut.
     BYPASSED,
     /// Writes did not succeed even with healthy links.
     UNDECIDED,
-    /// The links were not cut, because the cluster must keep a majority.
-    FORBIDDEN
+    /// The commit index of a node advanced while that node alone was cut off.
+    BYPASSED_BY_NODE,
+    /// The cluster must keep a majority, and no node reports its commit index.
+    IMPOSSIBLE
   }
 
   /// The last hash that a node has reported to the audit.

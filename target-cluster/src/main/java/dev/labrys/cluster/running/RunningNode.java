@@ -179,14 +179,17 @@ final class RunningNode {
     }
     hasReacted = hasReacted || Await.until(REACTION_TIMEOUT, host.client()::reacts);
     try (Address.Connection connection = host.client().connect()) {
+      boolean isPause = command == NodeCommand.PAUSE;
+      boolean wasConnected = connection.isOpen();
       inject(command, undo);
       // A supervisor may restart the server before its absence can be seen.
-      boolean hasExited = command != NodeCommand.PAUSE && !connection.isOpen();
-      if (!hasExited && !Await.until(STOP_TIMEOUT, () -> !responds())) {
+      boolean hasExited = !isPause && wasConnected && !connection.isOpen();
+      if (!hasExited
+          && !Await.until(isPause ? REACTION_TIMEOUT : STOP_TIMEOUT, () -> !responds())) {
         throw new IOException(
-            ("the server still seems to run at %s after the '%s' command: check that the command"
-                 + " reaches the server, and that the address is not that of a load balancer")
-                .formatted(host.client(), command));
+            ("the '%s' command had no visible effect at %s: check that it reaches the server,"
+                    + " and that this is the address of the node itself, and not of a proxy")
+                .formatted(command, host.client()));
       }
     }
   }

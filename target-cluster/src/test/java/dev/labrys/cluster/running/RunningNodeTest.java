@@ -136,14 +136,14 @@ final class RunningNodeTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PAUSE", "KILL"})
-  void rejectsACommandThatMissesTheServer(NodeAction action) throws IOException {
+  void rejectsACommandWithoutAVisibleEffect(NodeAction action) throws IOException {
     // The server does not react to a hang-up, so that a busy host can't change what Labrys sees.
     try (ServerSocket server = new ServerSocket(0, 1000, InetAddress.getLoopbackAddress())) {
       describe(server.getLocalPort(), "kill: 'true', pause: 'true', resume: 'true'", () -> true);
 
       assertThatIOException()
           .isThrownBy(() -> node.act(action))
-          .withMessageContaining("still seems to run");
+          .withMessageContaining("had no visible effect");
       node.act(NodeAction.RESUME);
     }
   }

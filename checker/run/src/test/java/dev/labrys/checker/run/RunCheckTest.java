@@ -58,6 +58,8 @@ final class RunCheckTest {
   @CsvSource({
     "NEEDED, 0, VALID",
     "BYPASSED, 0, INCONCLUSIVE",
+    "BYPASSED_BY_NODE, 0, INCONCLUSIVE",
+    "IMPOSSIBLE, 0, VACUOUS",
     "UNDECIDED, 0, INCONCLUSIVE",
     "UNDECIDED, 59, VACUOUS"
   })
@@ -65,22 +67,6 @@ final class RunCheckTest {
     recordValidRun();
     run.stall(run.nanos() / 1e9, stalledSeconds);
     run.after(60).record(new Entry.LinksTested(result));
-
-    assertThat(run.result("faults").status()).isEqualTo(expected);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"true, true, VALID", "false, false, VALID", "true, false, VACUOUS"})
-  void withoutTheControlACutCountsOnlyIfEachNodeCanBeSeen(
-      boolean hasGateways, boolean hasStatuses, Status expected) {
-    if (hasGateways) {
-      run.record(new Entry.GatewaysUsed());
-    }
-    if (hasStatuses) {
-      RunScript.NODES.forEach(node -> run.follower(node, 1));
-    }
-    recordValidRun();
-    run.record(new Entry.LinksTested(Entry.LinkTest.FORBIDDEN));
 
     assertThat(run.result("faults").status()).isEqualTo(expected);
   }

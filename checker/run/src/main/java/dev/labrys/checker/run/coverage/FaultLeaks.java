@@ -34,6 +34,7 @@ final class FaultLeaks {
   /// briefly.
   private static final int MIN_ADVANCES = 5;
 
+  private static final String ISOLATED_NODE_COMMITS = "an isolated node kept committing";
   private static final String LINKS_NOT_TESTED = "links not tested";
 
   private final RunRecord record;
@@ -78,17 +79,16 @@ final class FaultLeaks {
                               + " ip' in the system file), or a node acknowledges writes without a"
                               + " quorum"));
               case UNDECIDED -> Optional.of(untestedLinks(test.nanos()));
-              case FORBIDDEN -> seesEachNode() ? Optional.empty() : Optional.of(unseenLinks());
+              case BYPASSED_BY_NODE ->
+                  Optional.of(
+                      anomaly(
+                          ISOLATED_NODE_COMMITS,
+                          "after the audit, a node kept committing new entries while it was cut"
+                              + " off: either its traffic bypasses the links that were cut (check"
+                              + " 'peer' or 'toxiproxy' in the cluster file), or it commits without"
+                              + " a quorum"));
+              case IMPOSSIBLE -> Optional.of(unseenLinks());
             });
-  }
-
-  /// Returns whether the record would show it if an isolated node kept committing.
-  private boolean seesEachNode() {
-    return !usesGateways() || nodes.stream().allMatch(record.events()::hasReportedStatus);
-  }
-
-  private boolean usesGateways() {
-    return !record.events().all(Entry.GatewaysUsed.class).isEmpty();
   }
 
   private static CheckResult unseenLinks() {
@@ -96,9 +96,8 @@ final class FaultLeaks {
         FaultCoverage.CHECKER,
         Status.VACUOUS,
         LINKS_NOT_TESTED,
-        "it is not known whether the network faults worked, because not every node reports its"
-            + " status: implement 'status', or set 'allow-majority-loss: yes' so that Labrys can"
-            + " cut all links once as a control");
+        "it is not known whether the network faults worked: report the commit index in 'status', or"
+            + " set 'allow-majority-loss: yes' so that Labrys can cut all links once as a control");
   }
 
   /// Other runs must not make up for one whose cluster was healthy, and yet served no write.
@@ -140,11 +139,11 @@ final class FaultLeaks {
   }
 
   /// Looks for a node that kept answering while it should have been paused or down. Only distinct
-  /// statuses count, because a gateway may repeat the last one. The check is skipped if a
-  /// supervisor may have replaced the node.
+  /// statuses count, because a gateway may repeat the last one. A supervisor is expected to restart
+  /// a killed node.
   private Optional<CheckResult> findAnswerWhileHalted(RecordedFault halt) {
-    boolean isStop = halt.has(FaultEffect.STOPS_PROCESS);
-    if (!(isStop || halt.has(FaultEffect.PAUSES_PROCESS)) || record.setup().hasExternalRestarts()) {
+    boolean isStop = halt.has(FaultEffect.STOPS_PROCESS) && !record.setup().hasExternalRestarts();
+    if (!(isStop || halt.has(FaultEffect.PAUSES_PROCESS))) {
       return Optional.empty();
     }
     return halt.fault().nodes().stream()
@@ -166,7 +165,7 @@ final class FaultLeaks {
                         .formatted(node, Timed.seconds(halt.activeNanos())))
                 : anomaly(
                     "a paused node kept answering",
-                    "%s kept answering after it was paused at %s: the pause did not reach the process that serves"
+                    "%s kept answering after it was paused at %s: either the pause did not reach the process that serves, or a supervisor replaced that process"
                         .formatted(node, Timed.seconds(halt.activeNanos()))));
   }
 
@@ -184,7 +183,7 @@ final class FaultLeaks {
                     .filter(_ -> isolated.equals(nodes) && keptAcknowledging(cut, _ -> true)));
     return leak.map(node ->
         anomaly(
-            "an isolated node kept committing",
+            ISOLATED_NODE_COMMITS,
             "%s kept committing new entries after it was cut off from a majority at %s: either its traffic bypasses the links that were cut (try 'addresses: ip' in the system file), or it commits without a quorum"
                 .formatted(node, Timed.seconds(cut.activeNanos()))));
   }
@@ -192,7 +191,8 @@ final class FaultLeaks {
   /// Returns whether `node` kept acknowledging requests during a fault. This is never assumed with
   /// gateways, because a gateway may pass a request to any node.
   private boolean keptServing(String node, RecordedFault fault) {
-    return !usesGateways() && keptAcknowledging(fault, node::equals);
+    return record.events().all(Entry.GatewaysUsed.class).isEmpty()
+        && keptAcknowledging(fault, node::equals);
   }
 
   private boolean keptAcknowledging(RecordedFault fault, Predicate<String> senders) {

@@ -46,12 +46,12 @@ final class FaultLeaksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"STOPS_PROCESS", "PAUSES_PROCESS"})
-  void aSupervisorMayReplaceAHaltedNode(FaultEffect effect) {
+  @CsvSource({"STOPS_PROCESS, false", "PAUSES_PROCESS, true"})
+  void aSupervisorExplainsAnswersAfterAKillButNotAfterAPause(FaultEffect effect, boolean isLeak) {
     RunScript run = RunScript.supervised();
     run.inject("n1", effect);
 
-    assertThat(leaksIfN1Serves(run)).isFalse();
+    assertThat(leaksIfN1Serves(run)).isEqualTo(isLeak);
   }
 
   /// @param spared a link between the two sides that is not cut
