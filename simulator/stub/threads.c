@@ -1,4 +1,14 @@
-// The scheduler. Threads switch only in traps, by a change of the context to which they return.
+// The scheduler. All threads of a simulated process share one thread of the host, so that the seed
+// decides their order.
+//
+// Threads switch only in traps. A trap arrives as a signal, with the registers of the thread in its
+// context. To switch, finish_trap saves those registers and writes another thread's in their place,
+// so the handler returns into that thread.
+//
+// A blocking call does not block. It notes in the thread's slot when to wake it, and with which
+// result. For example, a futex wait of 10 ms sets wake_at, and returns ETIMEDOUT. If another thread
+// wakes the futex first, wake_thread replaces that result with 0. If no thread can run, the clock
+// jumps to the earliest wake_at, unless the simulator may have an input for the process before that.
 #include "stub.h"
 #include <linux/futex.h>
 #include <sched.h>

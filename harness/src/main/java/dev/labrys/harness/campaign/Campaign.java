@@ -19,7 +19,20 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Performs runs on one cluster, and adds up their results. This class is thread-safe.
+/// Performs runs on one cluster, and adds up their results. A hunt has one campaign, and a suite
+/// has one for each combination.
+///
+/// The caller chooses the runs, and a [Budget] says when to stop. A [Batch] executes them in
+/// parallel, and each result is added to one [Tally]. Most runs show nothing new, so they leave
+/// nothing else behind: the campaign remembers only the first runs of each finding, and of each
+/// reason for having no verdict.
+///
+/// Simulated runs may take a faster path through a [Worker]. Its result is trusted only if the
+/// campaign has seen the same before. For example, if runs 40 and 55 both show a stale read, run 40
+/// is repeated in the way in which a user would replay it, and becomes the example of the finding.
+/// Run 55 raises the finding's count without being repeated.
+///
+/// This class is thread-safe.
 public final class Campaign {
   private static final int MAX_PROBLEMS = 5;
 

@@ -16,6 +16,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The blocks of code that the nodes of an instrumented run have executed, and in which states.
+/// This is the *program spectrum* of fault localization, which [Hints] compares between runs.
+///
+/// A node reports the blocks that it ran in each step. The spectrum follows the node's role, term
+/// and commit index through its events, and notes each block twice: by itself, and with the
+/// [Context] before that step. For example, the code that answers a read runs in every passing run,
+/// so it is no suspect by itself. It stands out once it has run on a leader that has been
+/// superseded.
 final class Spectrum implements Observer {
   private static final int MAX_CHARACTERS = 64 << 20;
 
