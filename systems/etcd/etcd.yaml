@@ -50,8 +50,10 @@ addresses: http-proxy
 # etcd serves clients only once there is a leader, which can take a long time.
 ready: serving peer traffic
 election-timeout: 2 * {election-timeout}ms
-# The default recovery bound applies: a read index is retried after 500 ms (readIndexRetryTime), and a
-# silent peer connection is closed after 5 s (DefaultConnReadTimeout).
+# An election, and a lost proposal. A member that has started serves no client until it has published
+# its attributes through Raft, and retries that only after 7 s (ReqTimeout). Raise the bound if you
+# raise the election timeout, which counts twice in both.
+recovery: 9s
 
 gateway:
   - "{build}/gateway"
