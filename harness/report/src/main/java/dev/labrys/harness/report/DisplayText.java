@@ -34,13 +34,22 @@ final class DisplayText {
     return result.toString();
   }
 
+  /// Like [#text], but truncates between two words if there is a space in the second half.
+  static String words(String raw, int limit) {
+    String text = text(raw, limit);
+    int space = text.lastIndexOf(' ');
+    return text.equals(text(raw, limit + ELLIPSIS.length() + 1)) || space < limit / 2
+        ? text
+        : text.substring(0, space + 1) + ELLIPSIS;
+  }
+
   static String value(Value value, int limit) {
     return text(value.toString(), limit);
   }
 
   /// Formats a checker's reason as a sentence, with a capital letter and a final period.
   static String sentence(String raw, int limit) {
-    String result = text(raw, limit);
+    String result = words(raw, limit);
     if (result.isEmpty()) {
       return result;
     }

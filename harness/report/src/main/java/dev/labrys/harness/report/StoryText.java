@@ -38,7 +38,7 @@ public final class StoryText {
     steps.reversed().stream()
         .filter(step -> step.kind() == Story.Kind.FAULT)
         .findFirst()
-        .ifPresent(step -> out.field("last fault", brief(step)));
+        .ifPresent(step -> out.field("fault", brief(step)));
     steps.reversed().stream()
         .filter(step -> step.kind() == Story.Kind.VIOLATION && step.input() > 0)
         .findFirst()
@@ -49,7 +49,7 @@ public final class StoryText {
   private static String brief(Story.Step step) {
     return Seconds.format(step.nanos(), 3)
         + ": "
-        + DisplayText.text(step.text(), SUMMARY_LIMIT / 2);
+        + DisplayText.words(step.text(), SUMMARY_LIMIT / 2);
   }
 
   private Layout format() {

@@ -84,7 +84,7 @@ record Wording(int nodes, boolean knowsRoles) {
   private String otherFaults(Fact.OtherFaults faults) {
     return faults.closest().stream()
         .map(fault -> "At %s: %s".formatted(time(fault.nanos()), of(fault)))
-        .collect(Collectors.joining(" ", "Other faults include these. ", ""));
+        .collect(Collectors.joining(" ", "The steps omit some faults. ", ""));
   }
 
   private static String stop(Fact.Stop stop) {

@@ -55,6 +55,7 @@ public final class Health {
   private final Setup setup;
   private final List<Span> spans = new ArrayList<>();
   private final NavigableSet<Long> changes = new TreeSet<>();
+  private final List<RecordedFault> faults;
   private final List<RecordedFault> membershipChanges;
   private final List<Timed<Entry.Polled>> polls;
   private final Set<String> withoutClients = new HashSet<>();
@@ -81,7 +82,7 @@ public final class Health {
   public Health(RunEvents events) {
     this.events = events;
     this.setup = events.setup();
-    List<RecordedFault> faults = events.faults().stream().filter(this::disturbs).toList();
+    faults = events.faults().stream().filter(this::disturbs).toList();
     membershipChanges =
         faults.stream().filter(fault -> fault.has(FaultEffect.CHANGES_MEMBERSHIP)).toList();
     polls = membershipChanges.isEmpty() ? List.of() : events.all(Entry.Polled.class);
@@ -96,7 +97,7 @@ public final class Health {
         addFault(fault);
       }
     }
-    addDowntime(faults);
+    addDowntime();
     events
         .all(Entry.StartTimedOut.class)
         .forEach(start ->
@@ -136,6 +137,12 @@ public final class Health {
                 .noneMatch(fault ->
                     fault.startNanos() < window.toNanos()
                         && fault.healedNanos() > window.fromNanos()));
+  }
+
+  /// Returns whether no fault was active between two times. Nodes may still have been restarting.
+  boolean isFaultFree(long fromNanos, long toNanos) {
+    return faults.stream()
+        .noneMatch(fault -> fault.startNanos() < toNanos && fault.healingNanos() > fromNanos);
   }
 
   /// Returns the window that was open just before `nanos`, up to that time.
@@ -266,7 +273,7 @@ public final class Health {
 
   /// Adds the periods in which nodes were down, even without a fault. The check of crashes judges
   /// whether they should have been.
-  private void addDowntime(List<RecordedFault> faults) {
+  private void addDowntime() {
     Map<String, NavigableMap<Long, RecordedFault>> stops = new HashMap<>();
     faults.stream()
         .filter(fault -> fault.has(FaultEffect.STOPS_PROCESS))

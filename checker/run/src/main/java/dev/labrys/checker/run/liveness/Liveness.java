@@ -300,13 +300,7 @@ public final class Liveness {
     for (Timed<Entry.StartTimedOut> timeout : events.all(Entry.StartTimedOut.class)) {
       String node = timeout.entry().node();
       long fromNanos = timeout.entry().fromNanos();
-      boolean hasOtherFault =
-          events.faults().stream()
-              .anyMatch(fault ->
-                  fault.wasStarted()
-                      && fault.startNanos() < timeout.nanos()
-                      && fault.healingNanos() > (fromNanos + timeout.nanos()) / 2);
-      if (!hasOtherFault
+      if (health.isFaultFree((fromNanos + timeout.nanos()) / 2, timeout.nanos())
           && health.windowUntil(timeout.nanos()).isPresent()
           && new Excuses(events).forCrash(node, fromNanos, timeout.nanos()).isEmpty()) {
         String evidence =
