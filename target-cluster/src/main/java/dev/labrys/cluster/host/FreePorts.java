@@ -3,7 +3,8 @@ package dev.labrys.cluster.host;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
@@ -48,7 +49,7 @@ public final class FreePorts {
 
   /// Returns `count` distinct free ports on the loopback interface.
   public static List<Integer> take(int count) throws IOException {
-    List<ServerSocket> bound = new ArrayList<>();
+    List<Socket> bound = new ArrayList<>();
     try {
       // Start at a random port so that concurrent processes find different ones.
       int first =
@@ -61,24 +62,38 @@ public final class FreePorts {
         ALLOCATED.clear();
       }
       while (bound.size() < count) {
-        bound.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+        bound.add(bind(0));
       }
-      return bound.stream().map(ServerSocket::getLocalPort).toList();
+      return bound.stream().map(Socket::getLocalPort).toList();
     } finally {
-      for (ServerSocket socket : bound) {
+      for (Socket socket : bound) {
         socket.close();
       }
     }
   }
 
-  private static void tryBind(int port, List<ServerSocket> bound) throws IOException {
+  private static void tryBind(int port, List<Socket> bound) throws IOException {
     if (!ALLOCATED.add(port) || !reserve(port)) {
       return;
     }
     try {
-      bound.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
+      bound.add(bind(port));
     } catch (BindException e) {
       // Try the next one.
+    }
+  }
+
+  /// Binds a socket without listening. A process that another thread is starting inherits the
+  /// socket for a moment, and if that were listening, it would keep a node from binding the port.
+  private static Socket bind(int port) throws IOException {
+    Socket socket = new Socket();
+    try {
+      socket.setReuseAddress(true);
+      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+      return socket;
+    } catch (IOException e) {
+      socket.close();
+      throw e;
     }
   }
 
