@@ -12,4 +12,5 @@ upstream:
     determinismo: https://github.com/pfeodrippe/determinismo/blob/9f400981d572c3ca49f35d20dbb43debc66585b7/examples/etcd/README.md
 symptoms:
   - {finding: diverged-replica, faults: [power-loss]}
+  - {finding: lost-write, faults: [power-loss]}
   - {finding: revision-conflict, faults: [power-loss]}
