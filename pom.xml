@@ -34,8 +34,8 @@
     <module>target-cluster</module>
     <module>systems/labrys-raft</module>
     <module>simulator</module>
-    <module>harness/systemfile</module>
     <module>workload</module>
+    <module>harness/systemfile</module>
     <module>nemesis</module>
     <module>harness/report</module>
     <module>harness</module>
@@ -94,6 +94,12 @@
       <dependency>
         <groupId>dev.labrys</groupId>
         <artifactId>labrys-histories</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-checker-run</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>labrys-workload</artifactId>
   <name>${project.artifactId}</name>
-  <description>Workloads, generators and the client pool.</description>
+  <description>Workloads with their generators and checks, and the client pool.</description>
   <dependencies>
     <dependency>
       <groupId>dev.labrys</groupId>
@@ -26,6 +26,15 @@
     <dependency>
       <groupId>dev.labrys</groupId>
       <artifactId>labrys-checker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-checker-run</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
+      <artifactId>labrys-checker-run</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -33,6 +33,14 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
+      <artifactId>labrys-workload</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
       <artifactId>labrys-raft</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,6 +1,9 @@
 package dev.labrys.checker;
 
+import dev.labrys.history.PublicApi;
+
 /// The status of a verdict, from best to worst. Combining verdicts yields the worst status.
+@PublicApi
 public enum Status {
   /// The history satisfies the checked property.
   VALID,

@@ -1,6 +1,7 @@
 package dev.labrys.history;
 
 /// An interval of time, in nanoseconds since the start of a history.
+@PublicApi
 public record Interval(long fromNanos, long toNanos) {
   public Interval {
     if (toNanos < fromNanos) {

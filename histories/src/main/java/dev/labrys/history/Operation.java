@@ -16,6 +16,7 @@ package dev.labrys.history;
 /// @param returnTime the time of the completion, or [#NEVER_TIME] if none was recorded
 /// @param callPosition the position of the invocation in the journal
 /// @param returnPosition the position of the completion in the journal, or [#NEVER]
+@PublicApi
 public record Operation(
     int index,
     int process,
@@ -52,6 +53,12 @@ public record Operation(
 
   public boolean isOk() {
     return outcome instanceof Outcome.Ok;
+  }
+
+  /// Returns whether this operation had ended before `later` was called. One with an unknown
+  /// outcome precedes nothing.
+  public boolean precedes(Operation later) {
+    return !(outcome instanceof Outcome.Unknown) && returnPosition < later.callPosition;
   }
 
   /// Returns whether the operation may have taken effect, which is true unless it failed.

@@ -1,6 +1,7 @@
 package dev.labrys.history;
 
 /// The outcome of an operation, as observed by the client.
+@PublicApi
 public sealed interface Outcome {
 
   /// The operation took effect between its invocation and its completion, and returned `output`.

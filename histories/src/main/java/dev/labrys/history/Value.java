@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 ///
 /// Equality is structural and involves no coercion: an integer never equals a floating-point
 /// number, and a string never equals a keyword.
+@PublicApi
 public sealed interface Value {
 
   /// Returns a string for display, in which the middle of long sequences is elided.

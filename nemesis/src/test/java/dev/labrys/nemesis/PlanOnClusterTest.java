@@ -3,6 +3,7 @@ package dev.labrys.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Action;
+import dev.labrys.cluster.Operations;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
@@ -325,7 +326,9 @@ final class PlanOnClusterTest {
       cluster = new UnreliableCluster(new SimCluster(simulation));
 
       for (int client = 0; client < 4; client++) {
-        call(new SimClient(simulation, raft, client + 1, false, 5 * SECOND), client);
+        call(
+            new SimClient(simulation, raft, Operations.KEY_VALUE, client + 1, false, 5 * SECOND),
+            client);
       }
       nemesis =
           new Nemesis(

@@ -2,8 +2,13 @@ package dev.labrys.simulator;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.AsyncClient;
+import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.keyvalue.KeyValueStep;
+import dev.labrys.cluster.keyvalue.OwnRequest;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
+import dev.labrys.history.record.Access;
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.api.SimulatedSystem.RequestKind;
@@ -13,13 +18,32 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Performs the operations of any workload with `get`, `put` and `cas` requests.
-record KeyValueProtocol(Transport transport) implements AsyncClient {
+/// Sends an action of one of the system's own models as a single request, and builds any other from
+/// `get`, `put` and `cas`.
+record KeyValueProtocol(Transport transport, Operations operations) implements AsyncClient {
   private static final String ABSENT = "-";
 
   @Override
   public void invoke(Action action, Consumer<Reply> then) {
-    perform(KeyValueStep.first(action, ""), then);
+    if (operations.models().contains(action.model())) {
+      OwnRequest request = new OwnRequest(action, "");
+      send(
+          action.access() == Access.READ ? RequestKind.READ : RequestKind.WRITE,
+          request.text(),
+          reply -> new KeyValueStep.Done(Reply.of(Outcome.ok(result(request, reply)))),
+          then);
+    } else {
+      perform(KeyValueStep.first(action, ""), then);
+    }
+  }
+
+  private static Value result(OwnRequest request, String reply) {
+    return request
+        .result(reply)
+        .orElseThrow(() ->
+            new AdapterException(
+                "a node replied 'ok %.80s' to %s, which is not JSON"
+                    .formatted(reply, request.name())));
   }
 
   private void perform(KeyValueStep step, Consumer<Reply> then) {
@@ -46,7 +70,7 @@ record KeyValueProtocol(Transport transport) implements AsyncClient {
       RequestKind kind, String request, Function<String, KeyValueStep> next, Consumer<Reply> then) {
     transport.send(
         kind,
-        request.getBytes(StandardCharsets.US_ASCII),
+        request.getBytes(StandardCharsets.UTF_8),
         response -> {
           Output.Reply reply = response.reply();
           switch (reply.result()) {

@@ -2,6 +2,7 @@ package dev.labrys.simulator;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.AsyncClient;
+import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Reply;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
@@ -68,6 +69,7 @@ public final class SimClient implements AsyncClient {
   public SimClient(
       Simulation simulation,
       SimulatedSystem system,
+      Operations operations,
       int firstNode,
       boolean readsFromFirstNode,
       long timeoutNanos) {
@@ -78,7 +80,8 @@ public final class SimClient implements AsyncClient {
     this.turn = firstNode;
     SimClock clock = new SimClock(simulation.queue(), simulation.nowNanos(), () -> {});
     this.timer = new SimTimer(simulation.queue(), clock, this::timerExpired);
-    this.protocol = system.client(this::send).orElseGet(() -> new KeyValueProtocol(this::send));
+    this.protocol =
+        system.client(this::send).orElseGet(() -> new KeyValueProtocol(this::send, operations));
   }
 
   /// Repeats an unanswered read at the node where all reads start, if there is one. The answer of

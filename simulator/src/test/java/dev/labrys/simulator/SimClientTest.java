@@ -4,6 +4,7 @@ import static dev.labrys.simulator.ScriptedSystem.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Action;
+import dev.labrys.cluster.Operations;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.sdk.node.Input;
@@ -20,7 +21,8 @@ final class SimClientTest {
   private static final Action WRITE = new Action("register", "write", Value.of("x"), Value.of(1));
 
   private final ScriptedSystem system = new ScriptedSystem(1);
-  private final SimClient client = new SimClient(system.simulation, system, 1, false, 5 * SECOND);
+  private final SimClient client =
+      new SimClient(system.simulation, system, Operations.KEY_VALUE, 1, false, 5 * SECOND);
 
   /// Makes n1 respond with `first`, and the other nodes succeed.
   private void respond(LongFunction<List<Output>> first) {
@@ -100,7 +102,8 @@ final class SimClientTest {
 
   @Test
   void pinnedClientStartsEveryReadAtItsOwnNode() {
-    SimClient pinned = new SimClient(system.simulation, system, 1, true, 5 * SECOND);
+    SimClient pinned =
+        new SimClient(system.simulation, system, Operations.KEY_VALUE, 1, true, 5 * SECOND);
     respond(id -> List.of(Output.Reply.redirect(id, 3)));
 
     invoke(pinned, WRITE);

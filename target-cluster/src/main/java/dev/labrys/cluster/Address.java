@@ -1,11 +1,13 @@
 package dev.labrys.cluster;
 
+import dev.labrys.history.PublicApi;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 
 /// The host and port on which a server listens.
+@PublicApi
 public record Address(String host, int port) {
   private static final int PORT_COUNT = 1 << 16;
   private static final int CONNECT_TIMEOUT_MILLIS = 200;

@@ -1,5 +1,6 @@
 package dev.labrys.cluster;
 
+import dev.labrys.history.PublicApi;
 import java.time.Duration;
 
 /// A client of a system under test that performs one action at a time. Implement this interface to
@@ -9,6 +10,7 @@ import java.time.Duration;
 /// connection refused before anything was sent is a failure, whereas a timeout after sending is an
 /// unknown outcome. A client must not resend a request if the first attempt may have arrived and
 /// both could take effect.
+@PublicApi
 public interface Client extends AutoCloseable {
 
   /// Performs `action` and waits for the reply. Failures of the system are reported in the reply,

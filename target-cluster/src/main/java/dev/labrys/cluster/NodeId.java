@@ -1,11 +1,13 @@
 package dev.labrys.cluster;
 
+import dev.labrys.history.PublicApi;
 import java.util.regex.Pattern;
 
 /// The name of a node, such as `n1`, unique within its cluster.
 ///
 /// Names are restricted because they are used as host names, as folder names and in schedules. `n2`
 /// sorts before `n10`.
+@PublicApi
 public record NodeId(String name) implements Comparable<NodeId> {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,31}");
 

@@ -1,6 +1,7 @@
 package dev.labrys.cluster;
 
 import dev.labrys.history.Outcome;
+import dev.labrys.history.PublicApi;
 import dev.labrys.history.record.FailureReason;
 
 /// The reply of a client to an action.
@@ -10,6 +11,7 @@ import dev.labrys.history.record.FailureReason;
 /// @param form a run with a reply that violates the client protocol is never valid
 /// @param node the node that served the action, or at which it last failed; empty if that is
 ///   unknown
+@PublicApi
 public record Reply(Outcome outcome, String remark, Form form, String node, FailureReason reason) {
   /// Whether the node or its gateway followed the client protocol.
   public enum Form {

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// What the operators of a system do to its nodes, as its system file declares it.
 ///
@@ -125,6 +126,17 @@ public record Runbook(
   ///
   /// @param crashMessage what a node prints if the command crashes it
   public record Declaration(String name, Set<FaultEffect> effects, Optional<String> crashMessage) {
+    /// The effects that a command may declare. The others need evidence that only Labrys's own
+    /// faults record.
+    public static final List<FaultEffect> EFFECTS =
+        List.of(
+            FaultEffect.MAY_CRASH,
+            FaultEffect.MAY_DEPOSE_LEADER,
+            FaultEffect.CHANGES_MEMBERSHIP,
+            FaultEffect.FAILS_WRITES,
+            FaultEffect.DELAYS_WRITES,
+            FaultEffect.CUTS_OFF_CLIENTS);
+
     /// Stands for all commands.
     public static final Declaration ANY = named("any");
 
@@ -167,6 +179,16 @@ public record Runbook(
     setup = List.copyOf(setup);
     commands = List.copyOf(commands);
     versions = Map.copyOf(versions);
+  }
+
+  /// Returns a copy with further commands.
+  public Runbook with(List<Command> more) {
+    return new Runbook(
+        startTimeout,
+        setup,
+        Stream.concat(commands.stream(), more.stream()).toList(),
+        initial,
+        versions);
   }
 
   public Duration timeout() {

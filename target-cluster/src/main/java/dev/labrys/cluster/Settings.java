@@ -1,6 +1,7 @@
 package dev.labrys.cluster;
 
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.history.PublicApi;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.function.BiPredicate;
 
 /// The values of a system's settings, in the order in which they were given. The system file
 /// declares their types.
+@PublicApi
 public record Settings(Map<String, String> values) {
   public static final Settings NONE = new Settings(Map.of());
 

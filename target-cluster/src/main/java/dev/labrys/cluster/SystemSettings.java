@@ -1,6 +1,7 @@
 package dev.labrys.cluster;
 
 import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.history.PublicApi;
 
 /// What the program and the clients of a real cluster are configured with.
 ///
@@ -10,18 +11,25 @@ import dev.labrys.cluster.credentials.Credentials;
 ///   data
 /// @param credentials how clients connect and authenticate
 
+@PublicApi
 public record SystemSettings(
     Deployment deployment,
     Settings options,
     String image,
     String keyPrefix,
-    Credentials credentials) {
+    Credentials credentials,
+    Extensions extensions) {
   /// Returns the default settings.
   public static SystemSettings of(Deployment deployment) {
-    return new SystemSettings(deployment, Settings.NONE, "", "", Credentials.NONE);
+    return new SystemSettings(deployment, Settings.NONE, "", "", Credentials.NONE, Extensions.NONE);
   }
 
   public SystemSettings with(Settings other) {
-    return new SystemSettings(deployment, other, image, keyPrefix, credentials);
+    return new SystemSettings(deployment, other, image, keyPrefix, credentials, extensions);
+  }
+
+  /// Returns a copy for clients with this key prefix and these credentials.
+  public SystemSettings forClients(String prefix, Credentials own) {
+    return new SystemSettings(deployment, options, image, prefix, own, extensions);
   }
 }

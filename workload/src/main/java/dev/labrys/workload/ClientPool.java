@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -80,7 +81,7 @@ public final class ClientPool implements AutoCloseable {
   /// A client and the state of its current action.
   private static final class Slot {
     final int number;
-    final AsyncClient client;
+    AsyncClient client;
 
     /// The next action for the thread that has just returned.
     @Nullable Action action;
@@ -194,6 +195,15 @@ public final class ClientPool implements AutoCloseable {
     return new ClientPool(clients, timeline, executor, recorder, listener, List.copyOf(resources));
   }
 
+  /// Makes these clients perform the actions of some models by their emulations, and returns this
+  /// pool, which must be idle.
+  public synchronized ClientPool using(Map<String, Emulation> emulations) {
+    if (!emulations.isEmpty()) {
+      idle.forEach(slot -> slot.client = new EmulatingClient(slot.client, emulations));
+    }
+    return this;
+  }
+
   /// Makes these clients continue the processes of `previous`, which has no pending action and at
   /// least as many clients, so that both can record into one history.
   public synchronized void continueAfter(ClientPool previous) {
@@ -240,7 +250,8 @@ public final class ClientPool implements AutoCloseable {
   }
 
   private static Action action(Request request) {
-    return new Action(request.model(), request.function(), request.key(), request.input());
+    return new Action(
+        request.model(), request.function(), request.key(), request.input(), request.access());
   }
 
   /// Makes the next idle client of the same node [probe][AsyncClient#probe] with an action like one
@@ -399,6 +410,7 @@ public final class ClientPool implements AutoCloseable {
               action.function(),
               action.key(),
               action.input(),
+              action.access(),
               reply.outcome(),
               new Interval(Math.min(slot.startNanos, timeNanos), timeNanos),
               recorder.assignedNode(slot.number),

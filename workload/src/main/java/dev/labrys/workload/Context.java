@@ -1,10 +1,13 @@
 package dev.labrys.workload;
 
+import dev.labrys.history.PublicApi;
+
 /// The state on which a generator may base its next choice.
 ///
 /// @param timeNanos the nanoseconds since this generator started
 /// @param client the zero-based index of the idle client
 /// @param busy the number of clients with a pending operation
+@PublicApi
 public record Context(long timeNanos, int client, int busy) {
   public Context {
     if (timeNanos < 0 || client < 0 || busy < 0) {

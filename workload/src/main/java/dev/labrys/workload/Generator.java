@@ -2,9 +2,11 @@ package dev.labrys.workload;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.history.Outcome;
+import dev.labrys.history.PublicApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -30,6 +32,7 @@ import java.util.random.RandomGenerator;
 /// Workloads are composed in this way. [#keyed] runs a script on rotating keys, [#mix] interleaves
 /// several generators, and [#paced] limits the rate. A generator learns of outcomes through
 /// [#completed], and [#finalReads] returns the reads that reveal whether its writes have survived.
+@PublicApi
 public interface Generator {
 
   /// Chooses the next action for the client in `context`.
@@ -101,6 +104,12 @@ public interface Generator {
   /// Returns a generator that emits `actions` once each, in order.
   static Generator each(List<Action> actions) {
     return new Each(List.copyOf(actions), 0);
+  }
+
+  /// Returns an endless generator that asks `next` for each action. It has no final reads; see
+  /// [#keyed] for those, and for unique values.
+  static Generator repeat(BiFunction<Context, RandomGenerator, Action> next) {
+    return (context, random) -> new Act(next.apply(context, random), repeat(next));
   }
 
   /// Returns a generator that picks one of `parts` at random, by weight, for each action. A waiting

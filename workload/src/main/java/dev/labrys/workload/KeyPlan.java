@@ -1,5 +1,7 @@
 package dev.labrys.workload;
 
+import dev.labrys.history.PublicApi;
+
 /// Determines how many keys clients use and how often the keys are replaced.
 ///
 /// The checker checks each key's history separately. The cost depends on the length of that
@@ -11,6 +13,7 @@ package dev.labrys.workload;
 /// @param lifetimeNanos the time after which a key is replaced, which limits the unknown outcomes
 ///   per key while requests are timing out
 /// @param skew the distribution from which keys are chosen
+@PublicApi
 public record KeyPlan(
     int keys, int clientsPerKey, int actionsPerKey, long lifetimeNanos, Skew skew) {
 

@@ -1,10 +1,12 @@
 package dev.labrys.workload;
 
 import dev.labrys.cluster.Action;
+import dev.labrys.history.PublicApi;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
 /// Generates the actions for one key.
+@PublicApi
 public interface KeyedScript {
 
   /// Returns the next action for a key.

@@ -4,6 +4,7 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Reply;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
+import dev.labrys.history.record.Access;
 import dev.labrys.history.record.FailureReason;
 import dev.labrys.history.record.RunHistory;
 import java.util.LinkedHashMap;
@@ -36,6 +37,9 @@ public record OperationRecorder(Recorder recorder, boolean includesModel, List<S
     }
     if (!nodes.isEmpty()) {
       extras.put(RunHistory.NODE, Value.of(assignedNode(process)));
+    }
+    if (action.access() != Access.implied(action.function(), action.input())) {
+      extras.put(RunHistory.ACCESS, Value.of(action.access().name()));
     }
     recorder.invoke(
         process, action.function(), action.key(), action.input(), new Value.MapOf(extras));

@@ -2,7 +2,6 @@ package dev.labrys.workload;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.history.Value;
-import dev.labrys.history.record.OperationEffects;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -95,13 +94,11 @@ final class Rotation implements Generator {
     }
     KeyedScript.KeyContext keyContext =
         new KeyedScript.KeyContext(key, plan.actionsPerKey(), uniqueValue, context);
-    boolean isWrite = OperationEffects.isWrite(failed.function(), failed.input());
     return Stream.generate(() -> script.next(keyContext, random))
         .limit(MAX_DRAWS)
         .takeWhile(action -> action.model().equals(failed.model()))
         .filter(action ->
-            action.function().equals(failed.function())
-                && OperationEffects.isWrite(action.function(), action.input()) == isWrite)
+            action.function().equals(failed.function()) && action.access() == failed.access())
         .findFirst()
         .map(action ->
             new Act(

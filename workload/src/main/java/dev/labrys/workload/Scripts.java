@@ -153,29 +153,6 @@ final class Scripts {
     };
   }
 
-  static KeyedScript stream() {
-    return simple(
-        "stream",
-        "read",
-        (context, random) ->
-            chance(25, random) ? action("poll") : action("publish", unique(context)));
-  }
-
-  /// Returns the script for a queue with redelivery. Consumers fall behind, so that it always has
-  /// messages to lose.
-  static KeyedScript workQueue() {
-    return simple(
-        "work-queue",
-        "read",
-        (context, random) -> {
-          int sample = random.nextInt(100);
-          if (sample < 40) {
-            return action("enqueue", unique(context));
-          }
-          return action(sample < 75 ? "receive" : sample < 97 ? "ack" : "requeue");
-        });
-  }
-
   /// Returns the script for a lock. Owners are clients rather than processes, so that a client can
   /// still release a lock after an acquisition with an unknown outcome.
   static KeyedScript fencedLock() {

@@ -1,60 +1,81 @@
 package dev.labrys.workload;
 
-import java.util.List;
+import dev.labrys.checker.run.review.Check;
+import dev.labrys.cluster.Action;
+import dev.labrys.history.PublicApi;
+import dev.labrys.history.Value;
+import dev.labrys.history.record.Access;
+import java.util.Optional;
 
-/// The actions that clients execute during a run, and the checkers for the resulting history. See
-/// [Workloads] for the built-in workloads.
+/// What clients do, and how their history is checked. This is all that a new workload needs:
 ///
-/// A run executes the [load][#load] while faults are injected and, after all faults are healed, the
-/// load's [final reads][Generator#finalReads].
+/// ```java
+/// public class Tickets implements Workload {
+///   public String name() { return "tickets"; }
 ///
-/// @param name the command-line name
-/// @param summary a one-line description without a trailing period
-/// @param checkers the checkers for the history
-/// @param load an infinite generator of client actions
-public record Workload(String name, String summary, List<CheckerSpec> checkers, Generator load) {
+///   public Generator generator(WorkloadOptions options) {
+///     return Generator.repeat((context, random) -> write("take", Value.nil(), Value.nil()));
+///   }
+///
+///   public Check check() { return review -> { ... }; }
+/// }
+/// ```
+///
+/// An action reaches the system in one of three ways. A server that lists the workload under
+/// `operations` gets it as one request. A Java client gets the [Action] itself. On any other
+/// key/value store, in any deployment, the workload's [#emulation] performs it.
+///
+/// One instance serves many runs at once, so it must have no mutable state. The workloads that come
+/// with Labrys are found through [java.util.ServiceLoader], and use only this API.
+@PublicApi
+public interface Workload {
+  /// Returns the name by which options, files and requests refer to this workload, such as `bank`.
+  String name();
 
-  /// The name of the linearizability checker.
-  public static final String LINEARIZABLE = "linearizable";
-
-  /// The name of the checker that checks linearizability per key. It is for models of a single
-  /// object, in workloads where no operation spans two keys.
-  public static final String LINEARIZABLE_BY_KEY = "linearizable-by-key";
-
-  /// The function that discards the old revisions of all keys.
-  static final String COMPACT = "compact";
-
-  /// Specifies the checker for one model's operations.
-  ///
-  /// @param model the model whose operations are checked, as named in the actions
-  /// @param checker the name of the checker
-  public record CheckerSpec(String model, String checker) {}
-
-  public Workload {
-    checkers = List.copyOf(checkers);
-    if (checkers.isEmpty()) {
-      throw new IllegalArgumentException("no checker is given for the workload " + name);
-    }
+  /// Returns a one-line description, without a trailing period.
+  default String summary() {
+    return "defined by " + getClass().getSimpleName();
   }
 
-  /// Creates a workload that has one model and is checked for linearizability.
-  public static Workload of(String name, String summary, String model, Generator load) {
-    return new Workload(name, summary, List.of(new CheckerSpec(model, LINEARIZABLE)), load);
+  /// Returns the endless actions of the clients, with their [final reads][Generator#finalReads].
+  Generator generator(WorkloadOptions options);
+
+  Check check();
+
+  /// Returns how to perform the actions on a store that has only get, put and compare-and-set.
+  default Optional<Emulation> emulation() {
+    return Optional.empty();
   }
 
-  /// Returns the models of its actions.
-  public List<String> models() {
-    return checkers.stream().map(CheckerSpec::model).distinct().toList();
+  /// Returns the final read that follows one that has returned `output`. This reads an object that
+  /// no single request returns completely.
+  default Optional<Action> nextFinalRead(Action read, Value output) {
+    return Optional.empty();
   }
 
-  /// Returns whether this workload uses more than one model.
-  public boolean hasSeveralModels() {
-    return models().size() > 1;
+  /// Returns whether an action affects the data of other users. It is then never sent to an
+  /// existing cluster.
+  default boolean affectsOthers(Action action) {
+    return false;
   }
 
-  /// Returns this workload without the actions that affect the data of a cluster's other users.
-  public Workload confined() {
-    return new Workload(
-        name, summary, checkers, load.only(action -> !action.function().equals(COMPACT)));
+  /// Returns the [model][Action#model] of the actions.
+  default String model() {
+    return name();
+  }
+
+  /// Returns an action that [reads][Access#READ] the object `key`.
+  default Action read(String function, Value key, Value input) {
+    return new Action(model(), function, key, input, Access.READ);
+  }
+
+  /// Returns an action that [changes][Access#WRITE] the object `key`.
+  default Action write(String function, Value key, Value input) {
+    return new Action(model(), function, key, input, Access.WRITE);
+  }
+
+  /// Returns an action that [needs no replication][Access#LOCAL].
+  default Action local(String function, Value key, Value input) {
+    return new Action(model(), function, key, input, Access.LOCAL);
   }
 }

@@ -1,6 +1,7 @@
 package dev.labrys.workload;
 
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.history.PublicApi;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
@@ -12,6 +13,7 @@ import java.util.OptionalInt;
 /// @param values the number of distinct values written, where values are not unique
 /// @param reads the percentage of reads, for workloads that support it
 /// @param skew the Zipf exponent of the key distribution
+@PublicApi
 public record WorkloadOptions(
     OptionalInt keys,
     OptionalInt clientsPerKey,
@@ -106,7 +108,7 @@ public record WorkloadOptions(
   }
 
   /// Returns `defaults`, overridden by these options.
-  KeyPlan applyTo(KeyPlan defaults) {
+  public KeyPlan applyTo(KeyPlan defaults) {
     return new KeyPlan(
         keys.orElse(defaults.keys()),
         clientsPerKey.orElse(defaults.clientsPerKey()),

@@ -24,8 +24,8 @@ final class RetryTest {
     Generator load =
         Generator.mix(
                 List.of(
-                    new Generator.Weighted(1, Workloads.named("counter").load()),
-                    new Generator.Weighted(1, Workloads.named("register").load())))
+                    new Generator.Weighted(1, Workloads.BUILT_IN.named("counter").load()),
+                    new Generator.Weighted(1, Workloads.BUILT_IN.named("register").load())))
             .paced(Pace.fixed(1));
     Action failed = new Action("register", "write", Value.of(77), Value.of(-1));
 

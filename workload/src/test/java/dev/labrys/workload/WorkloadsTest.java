@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.labrys.cluster.Action;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
+import dev.labrys.history.record.Setup;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class WorkloadsTest {
   private static Stream<String> names() {
-    return Workloads.names().stream();
+    return Workloads.BUILT_IN.names().stream();
   }
 
   @ParameterizedTest
@@ -26,18 +27,18 @@ final class WorkloadsTest {
   }
 
   private static List<GeneratorDriver.Given> actions(String name, long seed) {
-    return GeneratorDriver.of(5, seed).given(Workloads.named(name).load(), 500);
+    return GeneratorDriver.of(5, seed).given(Workloads.BUILT_IN.named(name).load(), 500);
   }
 
   @ParameterizedTest
   @MethodSource("names")
   void everyActionHasCheckedModel(String name) {
-    Workload workload = Workloads.named(name);
+    WorkloadPlan workload = Workloads.BUILT_IN.named(name);
 
     assertThat(actions(name, 7))
         .hasSize(500)
         .extracting(given -> given.action().model())
-        .isSubsetOf(workload.checkers().stream().map(Workload.CheckerSpec::model).toList());
+        .isSubsetOf(workload.recordedChecks().stream().map(Setup.ModelCheck::model).toList());
     assertThat(workload.name()).isEqualTo(name);
     assertThat(workload.summary()).isNotBlank().doesNotEndWith(".");
   }
@@ -45,7 +46,8 @@ final class WorkloadsTest {
   @Test
   void workloadsHaveFinalReads() {
     Generator.Act act =
-        (Generator.Act) Workloads.named("register").load().next(new Context(0, 0, 0), random());
+        (Generator.Act)
+            Workloads.BUILT_IN.named("register").load().next(new Context(0, 0, 0), random());
 
     assertThat(GeneratorDriver.of(1, 1).given(act.rest().finalReads(), 10))
         .extracting(GeneratorDriver.Given::action)
@@ -57,7 +59,7 @@ final class WorkloadsTest {
 
   @Test
   void limitedLoadKeepsItsFinalReads() {
-    Generator load = Workloads.named("set").load().limit(50);
+    Generator load = Workloads.BUILT_IN.named("set").load().limit(50);
     RandomGenerator random = new Seed(1).stream("workload");
     for (int i = 0; i < 50; i++) {
       load = ((Generator.Act) load.next(new Context(0, i % 4, 0), random)).rest();
@@ -68,9 +70,9 @@ final class WorkloadsTest {
 
   @Test
   void onlyMixturesNeedLabels() {
-    assertThat(Workloads.all())
-        .filteredOn(Workload::hasSeveralModels)
-        .extracting(Workload::name)
+    assertThat(Workloads.BUILT_IN.all())
+        .filteredOn(WorkloadPlan::hasSeveralModels)
+        .extracting(WorkloadPlan::name)
         .containsExactly(Workloads.DEFAULT);
   }
 
@@ -78,7 +80,7 @@ final class WorkloadsTest {
   void optionsOverrideDefaults() {
     WorkloadOptions options =
         WorkloadOptions.parse("keys=2,clients-per-key=9,ops-per-key=5,values=3,skew=0.5");
-    Workload workload = Workloads.named("cas-register", options);
+    WorkloadPlan workload = Workloads.BUILT_IN.named("cas-register:keys=2,ops-per-key=5");
 
     assertThat(GeneratorDriver.of(3, 1).given(workload.load(), 50))
         .extracting(given -> given.action().key())
@@ -91,7 +93,7 @@ final class WorkloadsTest {
 
   @Test
   void optionsMayFollowTheName() {
-    Workload workload = Workloads.named("set:keys=1,ops-per-key=4");
+    WorkloadPlan workload = Workloads.BUILT_IN.named("set:keys=1,ops-per-key=4");
 
     assertThat(workload.name()).isEqualTo("set");
     assertThat(GeneratorDriver.of(1, 1).given(workload.load(), 8))
@@ -106,7 +108,7 @@ final class WorkloadsTest {
   @Test
   void reportsInvalidOptions() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Workloads.named("registre"))
+        .isThrownBy(() -> Workloads.BUILT_IN.named("registre"))
         .withMessageContaining("cas-register");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> WorkloadOptions.parse("keys=0"))

@@ -2,12 +2,14 @@ package dev.labrys.checker.model;
 
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
+import dev.labrys.history.PublicApi;
 import dev.labrys.history.Value;
 
 /// The part of an operation that a model sees: the function, its argument and, if known, the
 /// result, but not the process or the time.
 ///
 /// Operations with equal calls are interchangeable to every model.
+@PublicApi
 public record Call(String function, Value input, Outcome outcome) {
 
   public static Call of(Operation operation) {

@@ -1,5 +1,6 @@
 package dev.labrys.checker.model;
 
+import dev.labrys.history.PublicApi;
 import java.util.List;
 import java.util.Set;
 
@@ -20,6 +21,7 @@ import java.util.Set;
 /// is stateless and called from several threads.
 ///
 /// @param <S> the state of the object
+@PublicApi
 public interface Model<S> {
 
   /// Returns the name used on the command line and in reports.

@@ -2,12 +2,14 @@ package dev.labrys.checker.model;
 
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
+import dev.labrys.history.PublicApi;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /// The built-in models. Each is an ordinary implementation of [Model].
+@PublicApi
 public final class Models {
 
   private static final Map<String, Entry> BY_NAME = new LinkedHashMap<>();

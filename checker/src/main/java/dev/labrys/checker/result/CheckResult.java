@@ -28,6 +28,11 @@ public sealed interface CheckResult {
     return List.of();
   }
 
+  /// Returns the rule that a workload's own check has found to be broken.
+  default Optional<Rule> rule() {
+    return Optional.empty();
+  }
+
   /// Returns a label for grouping check results that have the same cause.
   default String cause() {
     return checker();
@@ -140,10 +145,14 @@ public sealed interface CheckResult {
   ///
   /// @param clauses for operations with long replies, the part that matters: `committed revision 5`
   record Violated(
-      String checker, Violation proven, List<Operation> operations, Map<Operation, String> clauses)
+      String checker,
+      Violation proven,
+      List<Operation> operations,
+      Map<Operation, String> clauses,
+      Optional<Rule> rule)
       implements CheckResult {
     public Violated(String checker, Violation proven, List<Operation> operations) {
-      this(checker, proven, operations, Map.of());
+      this(checker, proven, operations, Map.of(), Optional.empty());
     }
 
     public Violated(String checker, Violation proven) {

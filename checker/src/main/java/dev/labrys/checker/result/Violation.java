@@ -73,26 +73,10 @@ public record Violation(
     CORRUPT_VALUE("corrupt value"),
     /// A read returned the value of a write that was reported as failed.
     ABORTED_READ("aborted read"),
-    /// Clients disagree about the message at an offset of a log, or its offsets are out of order.
-    OFFSET_CONFLICT("offset conflict"),
-    /// A reader of a log passed over one of its messages.
-    SKIPPED_MESSAGE("skipped message"),
     /// A read returned a value that had already been replaced.
     STALE_READ("stale read"),
-    /// A write got a revision that was not new, or was seen with two revisions.
-    REVISION_CONFLICT("revision conflict"),
-    /// A watch went past a change without delivering it.
-    MISSED_EVENT("missed event"),
-    /// A watch repeated an event, or went back to an earlier revision.
-    UNORDERED_EVENT("unordered event"),
-    /// A watch delivered an event that does not match a change of its keys.
-    INCORRECT_EVENT("incorrect event"),
-    /// An event lacked the previous state of its key, which had not been compacted.
-    INCOMPLETE_EVENT("incomplete event"),
-    /// A lease that was not revoked ended before its time to live.
-    EARLY_EXPIRY("early expiry"),
-    /// A lease or its keys still existed after it had ended, or long after its time to live.
-    LATE_EXPIRY("late expiry"),
+    /// The history breaks a [Rule] of its workload, whose name is the property.
+    GUARANTEE("broken guarantee"),
     /// Any other history that the model does not allow.
     INCONSISTENT_HISTORY("inconsistent history"),
     /// A node repeatedly failed to restart after a fault that it must tolerate.
@@ -158,9 +142,14 @@ public record Violation(
     return new Id(property, kind, place);
   }
 
+  /// Returns whether the property names this violation, because its kind has many.
+  public boolean hasOwnName() {
+    return kind == Kind.INVARIANT || kind == Kind.GUARANTEE;
+  }
+
   /// Returns a short name: `lost write`, `Election Safety`.
   public String title() {
-    return kind == Kind.INVARIANT ? property : kind.label();
+    return hasOwnName() ? property : kind.label();
   }
 
   /// Returns the title and the first line of the evidence as one sentence.
@@ -169,7 +158,7 @@ public record Violation(
     return kind == Kind.INVARIANT
         ? String.format(
             Locale.ROOT, "%s is violated at %.3f s: %s", property, timeNanos / 1e9, summary)
-        : kind.label() + ": " + summary;
+        : title() + ": " + summary;
   }
 
   /// Returns the other lines of the evidence, such as the frames of a stack.

@@ -60,7 +60,8 @@ final class WorkerMain implements Observer {
             system ->
                 new Experiment.ClusterPlan(
                     system, cluster.deployment(), cluster.nodes(), settings));
-    return file.experiment(Worker.SOURCE, first.with(cluster.nodes(), settings));
+    return file.experiment(
+        Worker.SOURCE, first.with(cluster.nodes(), settings).withJava(cluster.java()));
   }
 
   @Override

@@ -4,7 +4,6 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.SystemMissingException;
-import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.container.ComposeCluster;
 import dev.labrys.cluster.container.ComposeProject;
@@ -80,7 +79,6 @@ record ComposeDriver(ClusterPlan plan, ComposeSpec spec, Workspace workspace)
 
   private Program program() {
     return workspace.program(
-        plan.tested(),
-        new SystemSettings(plan.deployment(), plan.settings(), "", "", spec.credentials()));
+        plan.tested(), plan.systemSettings().forClients("", spec.credentials()));
   }
 }

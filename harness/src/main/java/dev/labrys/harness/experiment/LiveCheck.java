@@ -1,7 +1,7 @@
 package dev.labrys.harness.experiment;
 
 import dev.labrys.history.Event;
-import dev.labrys.workload.Workload;
+import dev.labrys.workload.WorkloadPlan;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -39,13 +39,13 @@ final class LiveCheck implements Consumer<Event>, AutoCloseable {
   /// @param onViolation called at the first violation, on the thread of the check
   /// @param isSynchronous whether events are checked synchronously, so that a simulated run always
   ///   stops at the same event
-  LiveCheck(Workload workload, Progress progress, Runnable onViolation, boolean isSynchronous) {
+  LiveCheck(WorkloadPlan workload, Progress progress, Runnable onViolation, boolean isSynchronous) {
     this(workload, progress, onViolation, isSynchronous, cpuLimitCheck());
   }
 
   /// @param isTooExpensive polled periodically on the checker thread
   LiveCheck(
-      Workload workload,
+      WorkloadPlan workload,
       Progress progress,
       Runnable onViolation,
       boolean isSynchronous,

@@ -245,8 +245,7 @@ final class RealRun {
 
   private void recordConfiguration(RunRecorder recorder, Optional<String> version) {
     String system = experiment.cluster().tested().name();
-    if (experiment.cluster().tested().hasGateway()
-        || experiment.cluster().tested().hasJavaClient()) {
+    if (experiment.cluster().tested().hasGateway() || experiment.cluster().hasJavaClient()) {
       recorder.record(new Entry.GatewaysUsed());
     }
     context.recordConfiguration(recorder, version.or(driver::version));

@@ -4,13 +4,13 @@ import dev.labrys.checker.Checker;
 import dev.labrys.checker.Checkers;
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.model.Models;
+import dev.labrys.checker.run.review.Linearizable;
 import dev.labrys.history.Event;
 import dev.labrys.history.HistoryBuilder;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.RunHistory;
-import dev.labrys.history.record.Setup;
 import dev.labrys.workload.Workload;
+import dev.labrys.workload.WorkloadPlan;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,13 +56,13 @@ final class RecentKeys {
   private long nextCheckNanos;
 
   /// @param maxEvents the number of events to keep, for all keys together
-  RecentKeys(Workload workload, int maxEvents) {
+  RecentKeys(WorkloadPlan workload, int maxEvents) {
     this.maxEvents = maxEvents;
-    defaultModel = workload.checkers().getFirst().model();
-    for (Workload.CheckerSpec spec : workload.checkers()) {
-      if (!spec.checker().equals(Setup.ModelCheck.GUARANTEES)) {
-        checkers.put(
-            spec.model(), Checkers.named(spec.checker(), Models.named(spec.model()), BUDGET));
+    defaultModel = workload.models().getFirst();
+    for (Workload part : workload.parts()) {
+      // A user's model may hang, and nothing could then end a simulated run.
+      if (part.check() instanceof Linearizable check && check.isBuiltIn()) {
+        checkers.put(part.model(), Checkers.named(check.checker(), check.model(), BUDGET));
       }
     }
   }

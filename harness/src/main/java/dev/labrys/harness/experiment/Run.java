@@ -323,8 +323,11 @@ public final class Run {
     }
 
     /// Performs all phases, and calls `afterLoad` when the clients have stopped.
-    void run(FaultPlan plan, Connector connector, Runnable afterLoad)
+    void run(FaultPlan plan, Connector direct, Runnable afterLoad)
         throws IOException, InterruptedException {
+      Connector connector =
+          new EmulatingConnector(
+              direct, context.workload().emulations(experiment.cluster().operations()));
       ClientPool clients;
       try (monitor) {
         progress.step("testing");

@@ -13,7 +13,7 @@ import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
-import dev.labrys.workload.Workload;
+import dev.labrys.workload.WorkloadPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
 /// The shared state of a run: its experiment, its progress, and whether it should stop early.
 public final class RunContext {
   private final Experiment experiment;
-  private final Workload workload;
+  private final WorkloadPlan workload;
   private final Progress progress = new Progress();
   private final Optional<ManualRun> manual;
   private volatile boolean isConfirmingOutage;
@@ -54,7 +54,7 @@ public final class RunContext {
     return manual;
   }
 
-  Workload workload() {
+  WorkloadPlan workload() {
     return workload;
   }
 
@@ -63,9 +63,7 @@ public final class RunContext {
     Experiment.ClusterPlan cluster = experiment.cluster();
     return new Setup(
         cluster.nodeNames().stream().map(NodeId::name).toList(),
-        workload.checkers().stream()
-            .map(spec -> new Setup.ModelCheck(spec.model(), spec.checker()))
-            .toList(),
+        workload.recordedChecks(),
         cluster.deployment().guarantees(),
         experiment.nemesis().recovery().toNanos(),
         cluster.electionTimeout().toNanos(),

@@ -8,6 +8,7 @@ import dev.labrys.checker.run.consistency.LostWrites;
 import dev.labrys.checker.run.liveness.Availability;
 import dev.labrys.checker.run.liveness.Health;
 import dev.labrys.checker.run.liveness.Window;
+import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.harness.experiment.spec.AtomicFile;
 import dev.labrys.harness.experiment.spec.Experiment;
@@ -86,7 +87,7 @@ public final class RunReporter {
   /// violation.
   static Optional<Result> checkFailed(RunFolder folder) throws IOException {
     RunRecord record = RunRecord.read(folder.files());
-    RunCheck check = RunCheck.of(record, SHORT_BUDGET);
+    RunCheck check = RunCheck.of(record, folder.readExperiment().checks(), SHORT_BUDGET);
     return RunResult.of(record, check)
             .newViolations(folder.readExperiment().huntContext())
             .isEmpty()
@@ -104,15 +105,14 @@ public final class RunReporter {
 
   private static Result check(RunFolder folder, SearchBudget budget, boolean isOwnRun)
       throws IOException {
-    // Rejects a folder that is not that of a run.
-    Experiment _ = folder.readExperiment();
+    Map<String, Check> checks = isOwnRun ? folder.readExperiment().checks() : folder.checks();
     if (!Files.isRegularFile(folder.history())) {
       throw new MalformedRunException(
           folder.history() + " is missing: the runner was killed before the clients started");
     }
     RunRecord record = RunRecord.read(folder.files());
     try {
-      return report(folder, record, RunCheck.of(record, budget), isOwnRun);
+      return report(folder, record, RunCheck.of(record, checks, budget), isOwnRun);
     } catch (IllegalArgumentException e) {
       if (isOwnRun) {
         throw e;
@@ -125,7 +125,7 @@ public final class RunReporter {
   /// Returns the report of a run without modifying its folder.
   public static RunReport read(RunFolder folder) throws IOException {
     RunRecord record = RunRecord.read(folder.files());
-    return explain(folder, record, RunCheck.of(record, DEFAULT_BUDGET));
+    return explain(folder, record, RunCheck.of(record, folder.checks(), DEFAULT_BUDGET));
   }
 
   private static RunReport explain(RunFolder folder, RunRecord record, RunCheck check)
@@ -348,7 +348,7 @@ public final class RunReporter {
   /// follows.
   public static RunReport.Availability availability(RunRecord record) {
     RunEvents events = record.events();
-    Availability service = Availability.of(record.history().whole());
+    Availability service = Availability.of(record.history());
     long from = events.start(Entry.Phase.LOAD).orElse(0);
     long bound = record.setup().recoveryNanos();
     Health health = new Health(events);

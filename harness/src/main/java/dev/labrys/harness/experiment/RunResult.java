@@ -107,7 +107,7 @@ public record RunResult(
   /// @throws IOException if it can't be read
   public static RunResult of(RunFolder folder) throws IOException {
     RunRecord record = RunRecord.read(folder.files());
-    return of(record, RunCheck.of(record, BUDGET));
+    return of(record, RunCheck.of(record, folder.checks(), BUDGET));
   }
 
   static RunResult of(RunRecord record, RunCheck check) {

@@ -8,7 +8,6 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.host.BestEffort;
@@ -165,7 +164,6 @@ public record RunningDriver(ClusterPlan plan, ClusterFile file, Workspace worksp
       }
     }
     return workspace.program(
-        plan.tested(),
-        new SystemSettings(plan.deployment(), plan.settings(), "", keyPrefix, file.credentials()));
+        plan.tested(), plan.systemSettings().forClients(keyPrefix, file.credentials()));
   }
 }

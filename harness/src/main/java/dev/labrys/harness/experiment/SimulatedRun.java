@@ -134,9 +134,9 @@ public final class SimulatedRun {
       throws IOException {
     SimulatedRun run = new SimulatedRun(new RunContext(experiment), driver);
     try {
-      return judge(run.perform(RunRecorder::inMemory, setup));
+      return run.judge(run.perform(RunRecorder::inMemory, setup));
     } catch (IOException | RuntimeException e) {
-      Optional<RunResult> partial = run.partialResult().map(SimulatedRun::judge);
+      Optional<RunResult> partial = run.partialResult().map(run::judge);
       if (partial.isEmpty() || partial.get().newViolations(experiment.huntContext()).isEmpty()) {
         throw e;
       }
@@ -162,16 +162,20 @@ public final class SimulatedRun {
   /// Performs a simulated run to its end, to show what its violations lead to.
   public static RunResult pastViolations(
       Experiment experiment, Drivers drivers, BooleanSupplier isCanceled) throws IOException {
-    return judge(
+    SimulatedRun run =
         new SimulatedRun(new RunContext(experiment), drivers.of(experiment.cluster()))
-            .ignoringViolations()
-            .perform(
-                RunRecorder::inMemory, simulation -> simulation.observe(new Canceler(isCanceled))));
+            .ignoringViolations();
+    return run.judge(
+        run.perform(
+            RunRecorder::inMemory, simulation -> simulation.observe(new Canceler(isCanceled))));
   }
 
-  private static RunResult judge(Result run) {
+  private RunResult judge(Result run) {
     RunRecord record = run.recorder().toRecord();
-    return RunResult.of(record, RunCheck.of(record, Optional.of(run.raft()), RunResult.BUDGET));
+    return RunResult.of(
+        record,
+        RunCheck.of(
+            record, Optional.of(run.raft()), context.workload().checks(), RunResult.BUDGET));
   }
 
   /// Lets the run continue past all crashes and violated invariants.
@@ -378,6 +382,7 @@ public final class SimulatedRun {
         new SimClient(
             simulation,
             system,
+            experiment.cluster().operations(),
             node,
             routing == Client.Routing.OWN_NODE,
             experiment.load().timeout().toNanos());

@@ -22,8 +22,7 @@ import dev.labrys.history.io.Recorder;
 import dev.labrys.history.record.OperationEffects;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.OperationRecorder;
-import dev.labrys.workload.Workload;
-import dev.labrys.workload.Workloads;
+import dev.labrys.workload.WorkloadPlan;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -55,7 +54,7 @@ final class WipeCheck {
   private record Read(Action action, NodeId node, boolean isLocal) {
 
     boolean isDestructive() {
-      return OperationEffects.isWrite(action.function(), action.input());
+      return action.isWrite();
     }
 
     boolean findsData(Value output) {
@@ -72,7 +71,7 @@ final class WipeCheck {
   SystemCheck.Result perform() throws IOException {
     List<Read> reads = new ArrayList<>();
     for (String workload : workloads()) {
-      for (Action action : write(Workloads.named(workload))) {
+      for (Action action : write(SupportedWorkloads.of(plan).require(workload))) {
         for (NodeId node : cluster.nodes()) {
           reads.add(new Read(action, node, false));
           if (started.program() instanceof Program.Replicas replicas
@@ -135,7 +134,7 @@ final class WipeCheck {
   }
 
   /// Runs the start of a workload, and returns its final reads.
-  private List<Action> write(Workload workload) {
+  private List<Action> write(WorkloadPlan workload) {
     try (RealTimeline timeline = new RealTimeline(System.nanoTime(), _ -> {});
         ClientPool pool =
             new ProgramConnector(started.program(), started.cluster(), TIMEOUT, TIMEOUT, timeline)

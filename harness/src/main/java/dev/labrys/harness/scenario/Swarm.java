@@ -8,11 +8,14 @@ import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ExperimentBuilder;
 import dev.labrys.harness.experiment.spec.HuntContext;
 import dev.labrys.harness.experiment.spec.KnownFindings;
+import dev.labrys.harness.experiment.spec.SupportedWorkloads;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Guarantee;
+import dev.labrys.workload.Workload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,8 +70,10 @@ public final class Swarm {
   /// What the user has chosen for all runs, besides their cluster.
   ///
   /// @param restricted the varied settings that are limited to some values
-  record Choices(List<VariedSetting> restricted, KnownFindings known, Tuning tuning) {
-    static final Choices NONE = new Choices(List.of(), KnownFindings.NONE, Tuning.NONE);
+  /// @param workloads the workloads that replace those of the scenarios, if any
+  record Choices(
+      List<VariedSetting> restricted, KnownFindings known, Tuning tuning, List<String> workloads) {
+    static final Choices NONE = new Choices(List.of(), KnownFindings.NONE, Tuning.NONE, List.of());
   }
 
   /// Creates a swarm on this machine. A varied setting of `cluster` may list several values,
@@ -87,12 +92,14 @@ public final class Swarm {
         Settings _ = base.tested().resolve(base.settings().with(setting.name(), value));
       }
     }
+    List<String> own = base.userCode().workloads().stream().map(Workload::name).toList();
+    own.forEach(SupportedWorkloads.of(base)::require);
     return new Swarm(
         base,
         nodes,
         drivers.of(base).capabilities(),
         Scenarios.ALL,
-        new Choices(restricted, known, Tuning.NONE));
+        new Choices(restricted, known, Tuning.NONE, own));
   }
 
   /// Creates a swarm of all scenarios that apply.
@@ -173,7 +180,20 @@ public final class Swarm {
         nodes,
         capabilities,
         Scenarios.ALL,
-        new Choices(choices.restricted(), choices.known(), tuning));
+        new Choices(choices.restricted(), choices.known(), tuning, choices.workloads()));
+  }
+
+  /// Returns a swarm of all scenarios whose runs have one of `workloads`.
+  ///
+  /// @throws InvalidInputException if the cluster can't run one of them
+  public Swarm running(List<String> workloads) {
+    workloads.forEach(SupportedWorkloads.of(cluster)::require);
+    return new Swarm(
+        cluster,
+        nodes,
+        capabilities,
+        Scenarios.ALL,
+        new Choices(choices.restricted(), choices.known(), choices.tuning(), workloads));
   }
 
   public ClusterPlan cluster() {
@@ -267,13 +287,17 @@ public final class Swarm {
         drawn.plan().settings().names().stream()
             .filter(key -> !cluster.settings().has(key))
             .toList();
-    return scenario
-        .draw()
-        .apply(new RunBuilder("hunt-" + scenario.name(), seed, draw, drawn, timing))
-        .toBuilder()
-        .tuned(tuning)
-        .huntContext(new HuntContext(drawnKeys, nodes.isPresent(), choices.known()))
-        .build();
+    ExperimentBuilder run =
+        scenario
+            .draw()
+            .apply(new RunBuilder("hunt-" + scenario.name(), seed, draw, drawn, timing))
+            .toBuilder()
+            .tuned(tuning)
+            .huntContext(new HuntContext(drawnKeys, nodes.isPresent(), choices.known()));
+    if (!choices.workloads().isEmpty()) {
+      run.workload(new Draw(root.stream("workload"), 0).anyOf(choices.workloads()));
+    }
+    return run.build();
   }
 
   private List<DrawnCluster> examples(Scenario scenario) {

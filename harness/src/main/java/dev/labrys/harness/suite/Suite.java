@@ -229,7 +229,7 @@ public record Suite(
     SupportedWorkloads supported = SupportedWorkloads.of(target.cluster());
     List<String> workloads =
         listed.isEmpty()
-            ? List.of(target.cluster().tested().defaultWorkload())
+            ? List.of(target.cluster().defaultWorkload())
             : listed.stream().filter(supported::contains).toList();
     if (workloads.isEmpty()) {
       throw source
@@ -321,7 +321,16 @@ public record Suite(
   }
 
   private static String workload(Yaml yaml, List<Target> targets) {
-    YamlFields.parse(yaml, Workloads::named);
+    YamlFields.parse(
+        yaml,
+        text ->
+            targets.stream()
+                .map(target -> SupportedWorkloads.of(target.cluster()))
+                .filter(supported -> supported.contains(text))
+                .findFirst()
+                .map(SupportedWorkloads::all)
+                .orElse(Workloads.BUILT_IN)
+                .named(text));
     String name = YamlFields.text(yaml);
     if (targets.stream()
         .noneMatch(target -> SupportedWorkloads.of(target.cluster()).contains(name))) {

@@ -125,7 +125,7 @@ final class CatalogReferenceTest {
     return "## Workloads\n\n"
         + table(
             List.of("Workload", "Model", "Operations"),
-            Workloads.all(),
+            Workloads.BUILT_IN.all(),
             each ->
                 List.of(
                     code(each.name()),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
-import dev.labrys.workload.Workload;
+import dev.labrys.workload.WorkloadPlan;
 import dev.labrys.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests the check that runs during the load.
 @Timeout(300)
 final class LiveCheckTest {
-  private static final Workload REGISTER = Workloads.named("register");
+  private static final WorkloadPlan REGISTER = Workloads.BUILT_IN.named("register");
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
 
   @TempDir private Path folder;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class RecentKeysTest {
   private static final int MAX_EVENTS = 10;
 
-  private final RecentKeys keys = new RecentKeys(Workloads.named("register"), MAX_EVENTS);
+  private final RecentKeys keys = new RecentKeys(Workloads.BUILT_IN.named("register"), MAX_EVENTS);
   private long nanos;
 
   @Test

@@ -2,11 +2,11 @@ package dev.labrys.harness.experiment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.coordination.Revisions;
-import dev.labrys.checker.run.coordination.Watches;
+import dev.labrys.checker.run.Symptom;
+import dev.labrys.checker.run.review.Examination;
 import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.Timeline;
@@ -18,7 +18,7 @@ import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.Setup;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.OperationRecorder;
-import dev.labrys.workload.Workload;
+import dev.labrys.workload.WorkloadPlan;
 import dev.labrys.workload.Workloads;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -63,21 +63,25 @@ final class VersionedWorkloadsTest {
     "watch, PROGRESS_OVERTAKES_EVENTS, MISSED_EVENT",
     "watch, SKIPS_COMPACTED_EVENTS, MISSED_EVENT"
   })
-  void exposesBug(String workload, VersionedStore.Bug bug, Violation.Kind kind) {
+  void exposesBug(String workload, VersionedStore.Bug bug, Symptom symptom) {
     assertThat(results(workload, bug).flatMap(result -> result.violation().stream()).findFirst())
-        .map(Violation::kind)
-        .contains(kind);
+        .map(Symptom::of)
+        .contains(symptom);
   }
 
   private static Stream<CheckResult> results(String workload, VersionedStore.Bug bug) {
     return IntStream.range(0, SEEDS)
-        .mapToObj(seed -> run(Workloads.named(workload), bug, seed))
+        .mapToObj(seed -> run(Workloads.BUILT_IN.named(workload), bug, seed))
         .flatMap(record ->
-            (workload.equals(Watches.MODEL) ? Watches.check(record) : Revisions.check(record))
-                .stream());
+            new Examination(
+                    record,
+                    workload,
+                    Workloads.BUILT_IN.named(workload).checks().get(workload),
+                    SearchBudget.standard())
+                .results().stream());
   }
 
-  private static RunRecord run(Workload workload, VersionedStore.Bug bug, long seed) {
+  private static RunRecord run(WorkloadPlan workload, VersionedStore.Bug bug, long seed) {
     Agenda time = new Agenda();
     RandomGenerator random = new Seed(seed).stream("test");
     VersionedStore store = new VersionedStore(bug);

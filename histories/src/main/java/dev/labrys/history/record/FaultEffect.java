@@ -1,8 +1,10 @@
 package dev.labrys.history.record;
 
+import dev.labrys.history.PublicApi;
 import java.util.Locale;
 
 /// What a fault does to its targets. Checks know faults only by their effects.
+@PublicApi
 public enum FaultEffect {
   /// The process is terminated, and starts again when the fault is healed.
   STOPS_PROCESS,

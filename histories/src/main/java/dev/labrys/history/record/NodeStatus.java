@@ -1,5 +1,6 @@
 package dev.labrys.history.record;
 
+import dev.labrys.history.PublicApi;
 import java.util.OptionalLong;
 
 /// The status that a node reports.
@@ -7,6 +8,7 @@ import java.util.OptionalLong;
 /// @param isLeader whether the node believes that it is the leader
 /// @param log its log indexes
 /// @param hash the hash of all commands up to [Log#applied], if the node reports one
+@PublicApi
 public record NodeStatus(boolean isLeader, long term, Log log, OptionalLong hash) {
   public NodeStatus(boolean isLeader, long term, Log log) {
     this(isLeader, term, log, OptionalLong.empty());

@@ -1,24 +1,16 @@
 package dev.labrys.history.record;
 
-import dev.labrys.history.History;
-import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// Classifies the operations of the built-in workloads as reads and writes.
+/// Interprets the arguments and results of operations.
 public final class OperationEffects {
-  private static final Set<String> READS = Set.of("read", "get");
   private static final Set<String> LOCKING = Set.of("acquire", "release");
 
-  /// The functions of consumers, watchers and lease holders that need no replication.
-  private static final Set<String> CONSUMING =
-      Set.of("open", "poll", "receive", "ack", "requeue", "renew");
-
-  private static final String TRANSACTION = "txn";
+  static final String TRANSACTION = "txn";
   private static final Value READ_STEP = Value.keyword("r");
 
   private OperationEffects() {}
@@ -30,26 +22,6 @@ public final class OperationEffects {
     }
   }
 
-  /// Returns whether a request attempts to change the state.
-  public static boolean isWrite(String function, Value input) {
-    return function.equals(TRANSACTION)
-        ? steps(input).anyMatch(step -> !step.isRead())
-        : !READS.contains(function) && !CONSUMING.contains(function);
-  }
-
-  public static boolean isWrite(Operation operation) {
-    return isWrite(operation.function(), operation.input());
-  }
-
-  public static boolean isRead(String function) {
-    return READS.contains(function);
-  }
-
-  /// Returns whether a function is neither a read nor a write.
-  public static boolean isConsuming(String function) {
-    return CONSUMING.contains(function);
-  }
-
   public static boolean isLocking(String function) {
     return LOCKING.contains(function);
   }
@@ -57,39 +29,8 @@ public final class OperationEffects {
   /// Returns whether a write with this result changed the state. A compare-and-set that does not
   /// match and a removal from an empty container do not.
   public static boolean isChange(String function, Value output) {
-    Value result =
-        function.equals("update") && output instanceof Value.MapOf
-            ? output.field("succeeded")
-            : output;
+    Value result = output instanceof Value.MapOf ? output.field("succeeded") : output;
     return !result.equals(Value.of(false)) && !(function.equals("dequeue") && output.isNil());
-  }
-
-  /// Returns whether an operation certainly changed the state.
-  public static boolean changedState(Operation operation) {
-    return operation.isOk()
-        && isWrite(operation)
-        && isChange(operation.function(), operation.output());
-  }
-
-  /// Returns whether any operation observed a non-empty state after a successful write to its key.
-  /// Locks can't be read, so for them a second successful operation counts.
-  public static boolean hasObservedWrite(History history) {
-    Map<Value, Integer> firstWrite = new HashMap<>();
-    for (Operation operation : history.operations()) {
-      boolean isAfterWrite =
-          firstWrite.getOrDefault(operation.key(), Operation.NEVER) < operation.callPosition();
-      if (isAfterWrite && operation.isOk() && revealsState(operation)) {
-        return true;
-      }
-      if (changedState(operation)) {
-        firstWrite.merge(operation.key(), operation.returnPosition(), Math::min);
-      }
-    }
-    return false;
-  }
-
-  private static boolean revealsState(Operation operation) {
-    return isLocking(operation.function()) || hasData(operation.function(), operation.output());
   }
 
   /// Returns whether the result of a read shows a state that is not empty.
@@ -100,8 +41,13 @@ public final class OperationEffects {
   }
 
   private static boolean isEmpty(Value value) {
-    if (value instanceof Value.MapOf && !value.field("entries").isNil()) {
-      return isEmpty(value.field("entries"));
+    if (value instanceof Value.MapOf(Map<Value, Value> fields)) {
+      // The other fields of an object with lists describe the reply, as a revision does.
+      List<Value> lists =
+          fields.values().stream().filter(Value.Sequence.class::isInstance).toList();
+      return lists.isEmpty()
+          ? fields.isEmpty()
+          : lists.stream().allMatch(OperationEffects::isEmpty);
     }
     return value.isNil()
         || value.equals(Value.of(0))

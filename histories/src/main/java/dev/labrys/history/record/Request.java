@@ -14,6 +14,7 @@ public record Request(
     String function,
     Value key,
     Value input,
+    Access access,
     Outcome outcome,
     Interval interval,
     String assignedNode,
@@ -31,6 +32,7 @@ public record Request(
         function,
         key,
         input,
+        access,
         Outcome.unknown(),
         new Interval(interval.fromNanos(), nanos),
         assignedNode,
@@ -40,7 +42,7 @@ public record Request(
   }
 
   public boolean isWrite() {
-    return OperationEffects.isWrite(function, input);
+    return access == Access.WRITE;
   }
 
   /// Returns whether this request certainly changed the state.

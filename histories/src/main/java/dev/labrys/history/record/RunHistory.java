@@ -18,16 +18,21 @@ import java.util.TreeMap;
 ///
 /// @param parts the history of each model, by model name; operations keep their indices
 /// @param routes the nodes that each operation was sent to, by operation index
+/// @param accesses the access of each operation, by operation index
 /// @param errors the error messages of unsuccessful operations, by operation index
 /// @param malformed the replies that violated the client protocol, in order
 public record RunHistory(
     History whole,
     Map<String, History> parts,
     List<Route> routes,
+    List<Access> accesses,
     Map<Integer, String> errors,
     List<MalformedReply> malformed) {
   /// The key of the invocation metadata field that names the model.
   public static final Value MODEL = Value.keyword("model");
+
+  /// The key of the invocation metadata field that names the [Access], unless that is implied.
+  public static final Value ACCESS = Value.keyword("access");
 
   /// The key of the metadata field that names the node that is contacted first, or that answered.
   public static final Value NODE = Value.keyword("node");
@@ -64,6 +69,18 @@ public record RunHistory(
     return route.lastNode().isEmpty() ? route.assignedNode() : route.lastNode();
   }
 
+  /// Returns whether an operation attempts to change the state.
+  public boolean isWrite(Operation operation) {
+    return accesses.get(operation.index()) == Access.WRITE;
+  }
+
+  /// Returns whether an operation certainly changed the state.
+  public boolean changedState(Operation operation) {
+    return operation.isOk()
+        && isWrite(operation)
+        && OperationEffects.isChange(operation.function(), operation.output());
+  }
+
   /// Returns the operations in the order in which they ended.
   public List<Request> requests() {
     List<Request> requests = new ArrayList<>();
@@ -80,6 +97,7 @@ public record RunHistory(
         operation.function(),
         operation.key(),
         operation.input(),
+        accesses.get(operation.index()),
         operation.outcome(),
         new Interval(operation.callTime(), operation.returnTime()),
         route.assignedNode(),
@@ -100,6 +118,7 @@ public record RunHistory(
     private final HistoryBuilder builder;
     private final List<String> models = new ArrayList<>();
     private final List<Route> routes = new ArrayList<>();
+    private final List<Access> accesses = new ArrayList<>();
 
     /// The last operation of each process.
     private final Map<Integer, Integer> lastOperationByProcess = new HashMap<>();
@@ -118,6 +137,10 @@ public record RunHistory(
       if (event instanceof Event.Invoked invoked) {
         lastOperationByProcess.put(invoked.process(), models.size());
         models.add(text(invoked.extras(), MODEL).orElse(defaultModel));
+        accesses.add(
+            text(invoked.extras(), ACCESS)
+                .map(Access::valueOf)
+                .orElseGet(() -> Access.implied(invoked.function(), invoked.input())));
         routes.add(
             new Route(
                 text(invoked.extras(), NODE).orElse("").intern(), "", FailureReason.UNSPECIFIED));
@@ -158,7 +181,7 @@ public record RunHistory(
       Map<String, History> parts = new TreeMap<>();
       byModel.forEach(
           (model, operations) -> parts.put(model, new History(operations, whole.annotations())));
-      return new RunHistory(whole, parts, routes, errors, malformed);
+      return new RunHistory(whole, parts, routes, accesses, errors, malformed);
     }
   }
 

@@ -199,9 +199,8 @@ public final class LinkProxies implements Links {
     return new LinkProxy(server, config, toxics(config));
   }
 
-  /// Creates a proxy, retrying if the server rejects it. A free port can be briefly unavailable,
-  /// because a process being forked inherits all open sockets, including the one used to find the
-  /// port.
+  /// Creates a proxy, retrying if the server rejects it. Another program may take a free port at
+  /// any time.
   private LinkProxy.Config create(String name, String upstream, String host, int port)
       throws IOException {
     for (int attempt = 1; true; attempt++) {

@@ -1,5 +1,6 @@
 package dev.labrys.cluster.host;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -57,5 +58,20 @@ public final class TemporaryFolders implements Leftovers {
     } catch (IOException | UnsupportedOperationException e) {
       return false;
     }
+  }
+
+  /// Deletes `folder` when the result is closed, or else when the JVM exits.
+  public static Closeable deleteLater(Path folder) {
+    ShutdownCleanup hook = new ShutdownCleanup("a folder is left behind", () -> delete(folder));
+    hook.register();
+    return () -> {
+      delete(folder);
+      hook.close();
+    };
+  }
+
+  /// Deletes a folder. This is synchronized because a command may end while its shutdown hooks run.
+  private static synchronized void delete(Path folder) throws IOException {
+    FileTrees.delete(folder);
   }
 }

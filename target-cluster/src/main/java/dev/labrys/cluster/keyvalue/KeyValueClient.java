@@ -56,11 +56,6 @@ public final class KeyValueClient implements Client {
     }
   }
 
-  /// Returns the name of an action's object in the store: a word that starts with the prefix.
-  public String key(Action action) {
-    return KeyValueMapping.key(action, prefix);
-  }
-
   /// Returns the reply for an action whose request has thrown `failure`.
   public static Reply replyTo(IOException failure) {
     String reason = reason(failure);

@@ -12,7 +12,7 @@ import dev.labrys.cluster.Reply;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import dev.labrys.workload.Workload;
+import dev.labrys.workload.WorkloadPlan;
 import dev.labrys.workload.Workloads;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,14 +29,15 @@ final class KeyValueClientTest {
 
   /// Returns the workloads except the mixed one, which is composed of the others.
   private static Stream<String> workloads() {
-    return Workloads.names(Operations.KEY_VALUE).stream()
-        .map(Workloads::named)
-        .filter(workload -> !workload.hasSeveralModels())
-        .map(Workload::name);
+    return Workloads.BUILT_IN.runningOn(Operations.KEY_VALUE).names().stream()
+        .map(Workloads.BUILT_IN::named)
+        .filter(workload ->
+            !workload.hasSeveralModels() && workload.emulations(Operations.KEY_VALUE).isEmpty())
+        .map(WorkloadPlan::name);
   }
 
-  private static List<Verdict> judge(Workload workload, LossyStore store) {
-    return workload.checkers().stream()
+  private static List<Verdict> judge(WorkloadPlan workload, LossyStore store) {
+    return workload.recordedChecks().stream()
         .map(judge ->
             Checkers.named(judge.checker(), Models.named(judge.model()), SearchBudget.standard())
                 .check(store.history()))
@@ -46,7 +47,7 @@ final class KeyValueClientTest {
   @ParameterizedTest
   @MethodSource("workloads")
   void servesWorkloadDespiteMessageLoss(String name) {
-    Workload workload = Workloads.named(name);
+    WorkloadPlan workload = Workloads.BUILT_IN.named(name);
     LossyStore store = new LossyStore(workload, IOException::new);
 
     store.work(ACTIONS);
@@ -61,7 +62,7 @@ final class KeyValueClientTest {
   /// Shows that the test above can fail.
   @Test
   void detectsStoreThatReportsLostReplyAsFailure() {
-    Workload workload = Workloads.named("register");
+    WorkloadPlan workload = Workloads.BUILT_IN.named("register");
     LossyStore store = new LossyStore(workload, NotDoneException::new);
 
     store.work(ACTIONS);
@@ -71,7 +72,8 @@ final class KeyValueClientTest {
 
   @Test
   void registersDistinguishStringsFromNumbers() {
-    KeyValueClient client = new KeyValueClient(new LossyStore(Workloads.named("register")));
+    KeyValueClient client =
+        new KeyValueClient(new LossyStore(Workloads.BUILT_IN.named("register")));
     for (Value value : List.of(Value.of("12"), Value.of(12), Value.of("ä b"))) {
       client.invoke(new Action("register", "write", Value.of("a key"), value), TIMEOUT);
 
@@ -119,7 +121,8 @@ final class KeyValueClientTest {
 
   @Test
   void failsIfTimeoutHasAlreadyExpired() {
-    KeyValueClient client = new KeyValueClient(new LossyStore(Workloads.named("register")));
+    KeyValueClient client =
+        new KeyValueClient(new LossyStore(Workloads.BUILT_IN.named("register")));
     Action write = new Action("register", "write", Value.of(1), Value.of(1));
 
     assertThat(client.invoke(write, Duration.ZERO)).isEqualTo(Reply.failed("timed-out"));

@@ -9,7 +9,7 @@ import dev.labrys.history.Seed;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.workload.Context;
 import dev.labrys.workload.Generator;
-import dev.labrys.workload.Workload;
+import dev.labrys.workload.WorkloadPlan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -40,7 +40,7 @@ final class LossyStore implements KeyValueStore {
   private boolean isLossy;
 
   /// @param loss creates the exception that a client gets instead of a lost reply
-  LossyStore(Workload workload, Function<String, IOException> loss) {
+  LossyStore(WorkloadPlan workload, Function<String, IOException> loss) {
     this.loss = loss;
     this.load = workload.load();
     for (int process = 0; process < CLIENTS; process++) {
@@ -49,7 +49,7 @@ final class LossyStore implements KeyValueStore {
   }
 
   /// Creates a store that loses nothing until the workload starts.
-  LossyStore(Workload workload) {
+  LossyStore(WorkloadPlan workload) {
     this(workload, IOException::new);
   }
 

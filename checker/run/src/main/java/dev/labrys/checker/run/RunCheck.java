@@ -2,16 +2,11 @@ package dev.labrys.checker.run;
 
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.model.MalformedCallException;
+import dev.labrys.checker.model.Models;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Conclusion;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.audit.AuditCheck;
-import dev.labrys.checker.run.broker.StreamCheck;
-import dev.labrys.checker.run.broker.WorkQueueCheck;
-import dev.labrys.checker.run.consistency.Consistency;
-import dev.labrys.checker.run.coordination.Leases;
-import dev.labrys.checker.run.coordination.Revisions;
-import dev.labrys.checker.run.coordination.Watches;
 import dev.labrys.checker.run.coverage.CoverageCheck;
 import dev.labrys.checker.run.coverage.VersionCoverage;
 import dev.labrys.checker.run.crash.Crashes;
@@ -22,6 +17,9 @@ import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.checker.run.raft.RaftCheck;
 import dev.labrys.checker.run.raft.StatusCheck;
 import dev.labrys.checker.run.raft.Waivers;
+import dev.labrys.checker.run.review.Check;
+import dev.labrys.checker.run.review.Examination;
+import dev.labrys.checker.run.review.Linearizable;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
@@ -60,30 +58,25 @@ public record RunCheck(
           record -> VersionCoverage.check(record.events()),
           record -> HarnessCheck.check(record.events()));
 
-  /// The check of each model whose checker is [Setup.ModelCheck#GUARANTEES].
-  private static final Map<String, Function<RunRecord, List<CheckResult>>> GUARANTEES =
-      Map.ofEntries(
-          Map.entry(Revisions.MODEL, Revisions::check),
-          Map.entry(Watches.MODEL, Watches::check),
-          Map.entry(Leases.MODEL, Leases::check),
-          Map.entry(StreamCheck.MODEL, StreamCheck::check),
-          Map.entry(WorkQueueCheck.MODEL, WorkQueueCheck::check));
-
   /// Checks a run.
   ///
+  /// @param checks the checks of the workload by model; Labrys's own models need no entry
   /// @param budget the search budget for the operations of each model
   /// @throws IOException if the events of the nodes can't be read
-  public static RunCheck of(RunRecord record, SearchBudget budget) throws IOException {
+  public static RunCheck of(RunRecord record, Map<String, Check> checks, SearchBudget budget)
+      throws IOException {
     return of(
         record,
         record.replay(
             Long.MAX_VALUE, features -> new RaftCheck(record.events(), features, _ -> false)),
+        checks,
         budget);
   }
 
   /// Checks a run whose node events have already been consumed by `raft`, which is empty if the
   /// nodes reported no events.
-  public static RunCheck of(RunRecord record, Optional<RaftCheck> raft, SearchBudget budget) {
+  public static RunCheck of(
+      RunRecord record, Optional<RaftCheck> raft, Map<String, Check> checks, SearchBudget budget) {
     List<String> remarks = remarks(record.events());
     Trend.of(record).forEach(trend -> remarks.add(trend.remark()));
 
@@ -101,7 +94,7 @@ public record RunCheck(
           .findFirst()
           .map(RunCheck::corruption)
           .ifPresent(checkResults::add);
-      checkResults.addAll(checkOperations(record, budget));
+      checkResults.addAll(checkOperations(record, checks, budget));
     }
     raft.ifPresent(check -> checkResults.addAll(check.checkResults()));
     if (raft.filter(RaftCheck::isOrdered).isEmpty()) {
@@ -138,17 +131,15 @@ public record RunCheck(
             reply.reason()));
   }
 
-  private static List<CheckResult> checkOperations(RunRecord record, SearchBudget budget) {
+  private static List<CheckResult> checkOperations(
+      RunRecord record, Map<String, Check> checks, SearchBudget budget) {
     List<CheckResult> results = new ArrayList<>();
     try {
-      results.addAll(Consistency.check(record, budget));
       for (Setup.ModelCheck spec : record.setup().checks()) {
-        if (!spec.isLinearizability()) {
-          results.addAll(
-              Optional.ofNullable(GUARANTEES.get(spec.model()))
-                  .orElseThrow(() -> new IllegalArgumentException("unknown model " + spec.model()))
-                  .apply(record));
-        }
+        Check check =
+            Optional.ofNullable(checks.get(spec.model()))
+                .orElseGet(() -> new Linearizable(spec.checker(), Models.named(spec.model())));
+        results.addAll(new Examination(record, spec.model(), check, budget).results());
       }
     } catch (Value.TypeMismatchException | MalformedCallException e) {
       results.add(

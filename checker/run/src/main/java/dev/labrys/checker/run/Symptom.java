@@ -13,9 +13,10 @@ public record Symptom(String name) {
     name = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
   }
 
-  /// Returns the symptom of a violation. An adapter's own invariant has the name that it gave it.
+  /// Returns the symptom of a violation. An adapter's invariant and a workload's rule have their
+  /// own names.
   public static Symptom of(Violation violation) {
-    return violation.kind() == Violation.Kind.INVARIANT
+    return violation.hasOwnName()
         ? Invariant.titled(violation.property())
             .map(Symptom::of)
             .orElseGet(() -> new Symptom(violation.property()))
@@ -30,7 +31,8 @@ public record Symptom(String name) {
   public static List<Symptom> builtIn() {
     return Stream.concat(
             Stream.of(Violation.Kind.values())
-                .filter(kind -> kind != Violation.Kind.INVARIANT)
+                .filter(
+                    kind -> kind != Violation.Kind.INVARIANT && kind != Violation.Kind.GUARANTEE)
                 .map(Symptom::of),
             Stream.of(Invariant.values()).map(Symptom::of))
         .toList();

@@ -261,6 +261,7 @@ final class RunCheckTest {
         RunCheck.of(
             run.recorder().toRecord(),
             Optional.empty(),
+            Map.of(),
             SearchBudget.standard().withTimeout(Duration.ofNanos(1)));
 
     assertThat(check.checkResults()).extracting(CheckResult::status).contains(Status.UNKNOWN);

@@ -2,6 +2,7 @@ package dev.labrys.checker.run;
 
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.run.review.Check;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;
@@ -33,6 +34,7 @@ public final class RunScript {
   public static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
 
   private final RunRecorder recorder;
+  private Map<String, Check> checks = Map.of();
   private long nanos;
   private long faults;
 
@@ -60,6 +62,27 @@ public final class RunScript {
         toleratesPowerLoss,
         List.of(),
         false);
+  }
+
+  /// Returns the script of a run whose only workload has its own check.
+  public static RunScript checkedBy(Map<String, Check> checks) {
+    RunScript run =
+        new RunScript(
+            new Setup(
+                NODES,
+                checks.keySet().stream()
+                    .map(model -> new Setup.ModelCheck(model, Setup.ModelCheck.GUARANTEES))
+                    .toList(),
+                List.of(),
+                5 * SECOND,
+                SECOND,
+                Setup.FaultSource.NONE,
+                Map.of(),
+                true,
+                List.of(),
+                false));
+    run.checks = checks;
+    return run;
   }
 
   public static RunScript simulated(boolean toleratesPowerLoss) {
@@ -260,7 +283,7 @@ public final class RunScript {
   }
 
   public RunCheck check() {
-    return RunCheck.of(recorder.toRecord(), Optional.empty(), SearchBudget.standard());
+    return RunCheck.of(recorder.toRecord(), Optional.empty(), checks, SearchBudget.standard());
   }
 
   /// Returns the check results of the given checkers.

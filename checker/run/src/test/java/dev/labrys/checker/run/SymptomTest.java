@@ -25,8 +25,7 @@ final class SymptomTest {
             monotone-commit-index monotone-term vote-durability vote-granting log-durability
             apply-order linearizable-reads current-voters membership-overlap exactly-once
             livelock hang resource-exhaustion
-            revision-conflict missed-event unordered-event incorrect-event incomplete-event
-            early-expiry late-expiry read-quorum unanswered-request
+            read-quorum unanswered-request
             """
                 .split("\\s+"));
   }

@@ -102,6 +102,11 @@ public final class CheckCommand implements Callable<Integer> {
   private boolean json;
 
   @Option(
+      names = "--trust",
+      description = "Trust a run from someone else, whose workload and check are Java code.")
+  private boolean trust;
+
+  @Option(
       names = "--html",
       paramLabel = "OUT",
       description =
@@ -178,7 +183,7 @@ public final class CheckCommand implements Callable<Integer> {
       files = List.of(LatestRun.any(terminal));
     }
     SearchBudget budget = budget();
-    SavedRunChecker runs = new SavedRunChecker(terminal, budget, json, explain);
+    SavedRunChecker runs = new SavedRunChecker(terminal, budget, json, explain, trust);
     List<String> runFolders = model == null ? runs.runs(files) : List.of();
     if (!runFolders.isEmpty()) {
       return runs.check(runFolders).code();

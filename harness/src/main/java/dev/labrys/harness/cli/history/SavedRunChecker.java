@@ -31,10 +31,13 @@ public final class SavedRunChecker {
   private final boolean isJson;
 
   private final boolean explain;
+  private final boolean isTrusted;
 
   /// @param budget the search budget for each part of a run's history
   /// @param explain whether to print the counterexample of each violation
-  public SavedRunChecker(Terminal terminal, SearchBudget budget, boolean isJson, boolean explain) {
+  public SavedRunChecker(
+      Terminal terminal, SearchBudget budget, boolean isJson, boolean explain, boolean isTrusted) {
+    this.isTrusted = isTrusted;
     this.terminal = terminal;
     this.budget = budget;
     this.isJson = isJson;
@@ -69,7 +72,7 @@ public final class SavedRunChecker {
     for (String name : runs) {
       progress.show(done++, name);
       try {
-        RunFolder folder = new RunFolder(terminal.path(name)).requireFinished();
+        RunFolder folder = new RunFolder(terminal.path(name), isTrusted).requireFinished();
         RunReport report = RunReporter.check(folder, budget);
         RunIndex.revise(folder.path(), report);
         progress.clear();

@@ -119,7 +119,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
           system + " describes a running cluster: omit --verify and --simulated");
     }
     Experiment.ClusterPlan plan =
-        ClusterSelection.parse(Map.of("system", system), settings, terminal.path(""))
+        ClusterSelection.parse(Map.of("system", system), Map.of("set", settings), terminal.path(""))
             .plan(
                 tested -> isSimulated ? Deployment.SIMULATION : tested.defaultDeployment(), NODES);
     if (verifies) {
@@ -192,7 +192,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
 
   /// Returns a run of each workload that has its own requests in the line protocol.
   private static List<Control> ownWorkloads(Experiment.ClusterPlan plan) {
-    return plan.tested().hasJavaClient()
+    return plan.hasJavaClient()
         ? List.of()
         : SupportedWorkloads.of(plan).own().stream()
             .map(workload -> new Control(Settings.NONE, workload, "", List.of()))

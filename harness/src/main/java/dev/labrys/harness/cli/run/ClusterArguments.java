@@ -72,6 +72,14 @@ final class ClusterArguments {
               + " requires root. Default: proxies, if the system's addresses allow it.")
   private String links = "";
 
+  @Option(
+      names = "--java",
+      paramLabel = "FILE",
+      description =
+          "A Java file with your own workloads, client or faults, which Labrys compiles. They"
+              + " become the default. See docs/how-to/own-test.md.")
+  private List<String> java = List.of();
+
   boolean hasDeployment() {
     return !deployment.isEmpty();
   }
@@ -101,7 +109,7 @@ final class ClusterArguments {
     return ClusterSelection.parse(
         Map.of(
             "system", system, "deploy", deployment, "nodes", nodes, "links", links, "image", image),
-        settings,
+        Map.of("set", settings, "java", java),
         directory);
   }
 }

@@ -152,6 +152,14 @@ public final class HuntCommand implements Callable<Integer> {
   private List<String> scenarios = new ArrayList<>();
 
   @Option(
+      names = {"-w", "--workload"},
+      paramLabel = "NAME",
+      description =
+          "Draw runs only with this workload. May be repeated. Default: those of --java, or else"
+              + " the ones that suit the system.")
+  private List<String> workloads = new ArrayList<>();
+
+  @Option(
       names = "--fail-fast",
       description = "Stop at the first new violation, and then shrink it.")
   private boolean failFast;
@@ -342,6 +350,7 @@ public final class HuntCommand implements Callable<Integer> {
     new CampaignScreen(terminal).showSources(plan.withFirstAlternatives(), drivers);
     KnownFindings accepted = new KnownFindings(plan.label(cluster.settings()), known).current();
     Swarm swarm = Swarm.of(plan, cluster.chosenNodes(), accepted, drivers).tuned(tuning.tuning());
+    swarm = workloads.isEmpty() ? swarm : swarm.running(workloads);
     return selected.isEmpty() ? swarm : swarm.only(selected);
   }
 }

@@ -8,7 +8,6 @@ import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.RandomFaults;
-import dev.labrys.workload.Workloads;
 import java.io.IOException;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,7 +27,7 @@ final class RunList {
   }
 
   private static String workloads(SupportedWorkloads supported) {
-    return Workloads.all().stream()
+    return supported.all().all().stream()
         .filter(each -> supported.contains(each.name()))
         .map(each -> row(each.name(), each.summary()))
         .collect(Collectors.joining("", "Workloads (--workload):\n", ""));

@@ -52,8 +52,8 @@ final class StoredRunOptions {
   @Option(
       names = "--trust",
       description =
-          "Trust a run or a test from someone else. Its system file, image and settings can"
-              + " execute code. Your own runs on this machine are trusted, unless they were"
+          "Trust a run or a test from someone else. Its system file, Java code, image and settings"
+              + " can execute code. Your own runs on this machine are trusted, unless they were"
               + " edited, moved or merged.")
   private boolean trust;
 
@@ -105,7 +105,7 @@ final class StoredRunOptions {
     if (!RunFolder.isRunFolder(terminal.path(run))) {
       throw CommandFailure.usage(run + " is not a run directory");
     }
-    return new RunFolder(terminal.path(run)).requireFinished();
+    return new RunFolder(terminal.path(run), trust).requireFinished();
   }
 
   /// Like [#folder], but defaults to the latest run with a violation.
@@ -206,7 +206,7 @@ final class StoredRunOptions {
     }
 
     ClusterFile file = ClusterCheck.read(terminal, system).running().orElseThrow();
-    return ClusterPlan.of(file, stored.ownSettings());
+    return ClusterPlan.of(file, stored.ownSettings()).withJava(stored.java());
   }
 
   /// Keeps a run from silently testing another checkout than the one that the user works in.

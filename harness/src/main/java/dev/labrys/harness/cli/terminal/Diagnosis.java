@@ -3,6 +3,7 @@ package dev.labrys.harness.cli.terminal;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.experiment.spec.MalformedRunException;
+import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.history.IllFormedHistoryException;
 import dev.labrys.history.io.MalformedHistoryException;
 import dev.labrys.history.record.DamagedRecordException;
@@ -25,6 +26,12 @@ public record Diagnosis(ExitCode exitCode, String message) {
   }
 
   public static Diagnosis of(Throwable error) {
+    Optional<StackTraceElement> line = JavaCode.frameIn(error.getStackTrace());
+    if (line.isPresent()) {
+      return usage(
+          "the test is at fault, not the system: %s:%d threw %s"
+              .formatted(line.get().getFileName(), line.get().getLineNumber(), describe(error)));
+    }
     return switch (error) {
       case CommandFailure failure -> new Diagnosis(failure.exitCode(), messageOf(failure));
       case InvalidInputException invalid -> usage(messageOf(invalid));

@@ -15,7 +15,6 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
-import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.ReplicaHash;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecorder;
@@ -136,12 +135,13 @@ public final class Audit {
   public void perform() throws InterruptedException {
     recorder.record(new Entry.PhaseStarted(Entry.Phase.FINAL_READS));
     ReadBack all =
-        new ReadBack(load.clients().finalReads().toList(), load.operations(), retryBudget(1))
+        new ReadBack(load.clients().finalReads().toList(), retryBudget(1))
+            .continuing(experiment.workload(), load.operations())
             .perform(this::connectToCluster);
     recorder.record(all.toEntry(AuditStep.CLUSTER, ""));
     if (all.isComplete() && cluster.nodes().size() > 1 && !load.isStopped().getAsBoolean()) {
       expected.putAll(all.outputs());
-      expected.keySet().removeIf(read -> OperationEffects.isWrite(read.function(), read.input()));
+      expected.keySet().removeIf(Action::isWrite);
       recorder.record(new Entry.PhaseStarted(Entry.Phase.REPLICA_AUDIT));
       auditReplicas();
       if (!isOver()) {
@@ -280,8 +280,7 @@ public final class Audit {
       Predicate<Action> agrees = read -> Objects.equals(outputs.get(read), expected.get(read));
       // A write with an unknown outcome may have taken effect since the cluster was read.
       expected.putAll(
-          new ReadBack(
-                  outputs.keySet().stream().filter(agrees.negate()).toList(), 0, retryBudget(1))
+          new ReadBack(outputs.keySet().stream().filter(agrees.negate()).toList(), retryBudget(1))
               .perform(this::connectToCluster)
               .outputs());
       if (pending.removeIf(agrees) || hasAdvanced.getAsBoolean()) {
@@ -310,7 +309,7 @@ public final class Audit {
       throws InterruptedException {
     OperationRecorder unrecorded =
         new OperationRecorder(Recorder.to(_ -> {}, timeline::nowNanos), false);
-    return new ReadBack(reads, 0, budget)
+    return new ReadBack(reads, budget)
         .perform(
             listener -> connector.connectLocally(clientsOf(List.of(node)), unrecorded, listener));
   }
@@ -433,7 +432,7 @@ public final class Audit {
 
   private ReadBack readThrough(NodeId node, List<Action> reads, RetryBudget budget)
       throws InterruptedException {
-    return new ReadBack(reads, 0, budget)
+    return new ReadBack(reads, budget)
         .perform(listener -> connect(List.of(node), Client.Routing.OWN_NODE, listener));
   }
 

@@ -9,8 +9,8 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FailureReason;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.Context;
-import dev.labrys.workload.FollowUps;
 import dev.labrys.workload.Generator;
+import dev.labrys.workload.WorkloadPlan;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,12 +18,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/// Performs reads and their [FollowUps] on new connections, and repeats each until it succeeds or
-/// the [RetryBudget] is exhausted.
+/// Performs reads and those that follow from them on new connections, and repeats each until it
+/// succeeds or the [RetryBudget] is exhausted.
 final class ReadBack {
 
   private final RetryBudget budget;
@@ -34,6 +36,7 @@ final class ReadBack {
 
   private final Map<Action, Long> invokedNanos = new HashMap<>();
   private final Map<Action, Value> outputs = new LinkedHashMap<>();
+  private BiFunction<Action, Value, Optional<Action>> followUp = (_, _) -> Optional.empty();
   private long followUpsLeft;
   private long nextRoundNanos;
   private boolean hasGivenUp;
@@ -41,11 +44,18 @@ final class ReadBack {
   private int succeeded;
   private String error = "the audit was cut short";
 
-  /// @param maxFollowUps limits the reads of an object that never ends
-  ReadBack(Collection<Action> reads, long maxFollowUps, RetryBudget budget) {
+  ReadBack(Collection<Action> reads, RetryBudget budget) {
     this.due = new ArrayDeque<>(reads);
-    this.followUpsLeft = maxFollowUps;
     this.budget = budget;
+  }
+
+  /// Also performs the reads that `workload` derives from the results, and returns this object.
+  ///
+  /// @param max limits the reads of an object that never ends
+  ReadBack continuing(WorkloadPlan workload, long max) {
+    followUp = workload::nextFinalRead;
+    followUpsLeft = max;
+    return this;
   }
 
   /// Performs the reads on the pool that `connect` opens, and returns this object.
@@ -83,7 +93,7 @@ final class ReadBack {
       budget.renew();
       succeeded++;
       outputs.put(read, output);
-      FollowUps.after(read, output).filter(_ -> followUpsLeft-- > 0).ifPresent(due::add);
+      followUp.apply(read, output).filter(_ -> followUpsLeft-- > 0).ifPresent(due::add);
     } else {
       if (failed.isEmpty()) {
         nextRoundNanos = timeNanos + budget.backoffNanos();

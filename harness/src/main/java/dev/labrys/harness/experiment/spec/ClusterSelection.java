@@ -9,6 +9,7 @@ import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// A cluster as a user selects it: on the command line, in a suite or in `@RaftCluster`.
 ///
@@ -35,10 +37,11 @@ public record ClusterSelection(
     OptionalInt nodes,
     Settings settings,
     LinkPlan links,
-    String image) {
+    String image,
+    List<JavaCode> java) {
   /// The names of the fields, which are also those of the options and the annotation's elements.
   public static final Set<String> FIELDS =
-      Set.of("system", "deploy", "nodes", "set", "links", "image");
+      Set.of("system", "deploy", "nodes", "set", "links", "image", "java");
 
   /// Parses the [#FIELDS] of a mapping.
   ///
@@ -64,23 +67,26 @@ public record ClusterSelection(
         fields
             .optional("links", yaml -> YamlFields.parse(yaml, LinkPlan::parse))
             .orElse(LinkPlan.EMBEDDED),
-        fields.optional("image", YamlFields::text).orElse(""));
+        fields.optional("image", YamlFields::text).orElse(""),
+        fields.items("java", yaml -> JavaCode.parse(YamlFields.text(yaml), directory)));
   }
 
   /// Parses fields that are not from a file. An empty value is absent.
   ///
-  /// @param set the field `set`, as `KEY=VALUE`
+  /// @param lists the fields that have several values: `set`, as `KEY=VALUE`, and `java`
   public static ClusterSelection parse(
-      Map<String, String> values, List<String> set, Path directory) {
+      Map<String, String> values, Map<String, List<String>> lists, Path directory) {
     Map<String, Yaml> fields = new HashMap<>();
     values.forEach((name, text) -> {
       if (!text.isEmpty()) {
         fields.put(name, new Yaml.Scalar(0, text));
       }
     });
-    fields.put(
-        "set",
-        new Yaml.Sequence(0, set.stream().<Yaml>map(text -> new Yaml.Scalar(0, text)).toList()));
+    lists.forEach((name, items) ->
+        fields.put(
+            name,
+            new Yaml.Sequence(
+                0, items.stream().<Yaml>map(text -> new Yaml.Scalar(0, text)).toList())));
     return parse(YamlFields.of(new Yaml.Mapping(0, fields), FIELDS), directory);
   }
 
@@ -116,13 +122,19 @@ public record ClusterSelection(
         throw new InvalidInputException(
             system + " describes a running cluster: omit deploy, nodes, links and image");
       }
-      return ClusterPlan.of(ClusterFile.read(directory.resolve(system)), settings);
+      return ClusterPlan.of(ClusterFile.read(directory.resolve(system)), settings).withJava(java);
     }
     Named<SystemUnderTest> tested = new Named<>(Systems.resolve(system, directory), Systems::named);
+    Deployment preferred = defaultDeployment.apply(tested.value());
+    UserCode code =
+        new UserCode(Stream.concat(tested.value().java().stream(), java.stream()).toList());
+    Deployment usual =
+        preferred == Deployment.SIMULATION && code.needsRealNodes()
+            ? tested.value().realDeployment()
+            : preferred;
     return new ClusterPlan(
             tested,
-            deployment.orElseGet(() ->
-                image.isEmpty() ? defaultDeployment.apply(tested.value()) : Deployment.CONTAINERS),
+            deployment.orElse(image.isEmpty() ? usual : Deployment.CONTAINERS),
             nodes.orElse(tested.value().fixedNodes().map(List::size).orElse(defaultNodes)),
             tested
                 .value()
@@ -130,7 +142,8 @@ public record ClusterSelection(
                 .withAbsolutePaths(SourcePaths.resolve(settings, directory), directory),
             links,
             ImageRecipe.resolve(image, directory),
-            Optional.empty())
+            Optional.empty(),
+            java)
         .withCompatibleLinks();
   }
 }

@@ -1,6 +1,7 @@
 package dev.labrys.harness.experiment.spec;
 
 import dev.labrys.checker.run.raft.Waivers;
+import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
@@ -17,6 +18,7 @@ import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.harness.systemfile.Fixes;
+import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
 import dev.labrys.history.Seed;
@@ -31,6 +33,8 @@ import dev.labrys.nemesis.TimedFault;
 import dev.labrys.workload.Generator;
 import dev.labrys.workload.Pace;
 import dev.labrys.workload.Workload;
+import dev.labrys.workload.WorkloadPlan;
+import dev.labrys.workload.Workloads;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +47,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The configuration of a run. Simulated runs of equal experiments produce identical histories.
 ///
@@ -97,6 +102,7 @@ public record Experiment(
   /// @param image the image for containers, or the absolute path of a Dockerfile; empty for the
   ///   system's default
   /// @param running the cluster file, if the run tests an existing cluster
+  /// @param java the Java code that was chosen besides that of the system file
   public record ClusterPlan(
       Named<SystemUnderTest> namedSystem,
       Deployment deployment,
@@ -104,7 +110,8 @@ public record Experiment(
       Settings settings,
       LinkPlan links,
       String image,
-      Optional<ClusterFile> running) {
+      Optional<ClusterFile> running,
+      List<JavaCode> java) {
 
     /// The maximum number of nodes.
     public static final int MAX_NODES = 15;
@@ -129,6 +136,7 @@ public record Experiment(
       require(
           running.isPresent() == (deployment == Deployment.RUNNING),
           "an existing cluster requires a cluster file");
+      java = List.copyOf(java);
     }
 
     /// Creates a plan for the system with the given name.
@@ -140,7 +148,15 @@ public record Experiment(
         LinkPlan links,
         String image,
         Optional<ClusterFile> running) {
-      this(new Named<>(system, Systems::named), deployment, nodes, settings, links, image, running);
+      this(
+          new Named<>(system, Systems::named),
+          deployment,
+          nodes,
+          settings,
+          links,
+          image,
+          running,
+          List.of());
     }
 
     /// Creates a plan for a cluster that the run starts.
@@ -232,7 +248,24 @@ public record Experiment(
     }
 
     public Operations operations() {
-      return tested().operations(deployment);
+      return userCode().operations(tested().operations(deployment));
+    }
+
+    /// Returns the Java code of the system file, and that which was chosen.
+    public UserCode userCode() {
+      return new UserCode(Stream.concat(tested().java().stream(), java.stream()).toList());
+    }
+
+    /// Returns the first of the user's own workloads, or else the default of the system.
+    public String defaultWorkload() {
+      return userCode().workloads().stream()
+          .map(Workload::name)
+          .findFirst()
+          .orElseGet(tested()::defaultWorkload);
+    }
+
+    public boolean hasJavaClient() {
+      return tested().hasJavaClient() || systemSettings().extensions().client().isPresent();
     }
 
     /// Returns the fixes of known bugs that are switched on.
@@ -309,7 +342,8 @@ public record Experiment(
 
     /// Returns the configuration of nodes that the run starts.
     public SystemSettings systemSettings() {
-      return new SystemSettings(deployment, settings, image, "", Credentials.NONE);
+      return new SystemSettings(
+          deployment, settings, image, "", Credentials.NONE, userCode().extensions(deployment));
     }
 
     /// Throws an [InvalidInputException] if the system does not support the deployment.
@@ -340,7 +374,11 @@ public record Experiment(
     }
 
     public List<Runbook.Declaration> commands() {
-      return tested().commands(settings);
+      return Stream.concat(tested().commands(settings).stream(), javaFaults()).toList();
+    }
+
+    private Stream<Runbook.Declaration> javaFaults() {
+      return userCode().extensions(deployment).commands().stream().map(Runbook.Command::declared);
     }
 
     /// Returns the release to which the nodes can change, if the settings select one.
@@ -348,11 +386,12 @@ public record Experiment(
       return tested().targetRelease(settings);
     }
 
-    /// Returns the default faults of the system, and a change of all nodes to the [#targetRelease].
-    /// Its times are fixed, because a long election timeout could otherwise scale it out of the
-    /// run.
+    /// Returns the default faults of the system, those in Java, and a change of all nodes to the
+    /// [#targetRelease]. Its times are fixed, because a long election timeout could otherwise scale
+    /// it out of the run.
     public String defaultFaults() {
       return tested().defaultFaults()
+          + javaFaults().map(fault -> ",command:name=" + fault).collect(Collectors.joining())
           + targetRelease()
               .map(release ->
                   ",%s:target=all,interval=8s,duration=1ms"
@@ -401,22 +440,25 @@ public record Experiment(
 
     /// Returns a copy with the given links.
     public ClusterPlan with(LinkPlan newLinks) {
-      return new ClusterPlan(namedSystem, deployment, nodes, settings, newLinks, image, running);
+      return new ClusterPlan(
+          namedSystem, deployment, nodes, settings, newLinks, image, running, java);
     }
 
     /// Returns a copy with the given node count and settings.
     public ClusterPlan with(int newNodes, Settings newSettings) {
-      return new ClusterPlan(namedSystem, deployment, newNodes, newSettings, links, image, running);
+      return new ClusterPlan(
+          namedSystem, deployment, newNodes, newSettings, links, image, running, java);
     }
 
     /// Returns a copy with the given system.
     public ClusterPlan withSystem(String system) {
-      return new ClusterPlan(system, deployment, nodes, settings, links, image, running);
+      return new ClusterPlan(system, deployment, nodes, settings, links, image, running)
+          .withJava(java);
     }
 
     /// Returns a copy with another deployment, and the default links.
     public ClusterPlan with(Deployment other) {
-      return new ClusterPlan(system(), other, nodes, settings).withCompatibleLinks();
+      return new ClusterPlan(system(), other, nodes, settings).withJava(java).withCompatibleLinks();
     }
 
     /// Returns a copy in which `overrides` replace the settings of the same names.
@@ -424,9 +466,15 @@ public record Experiment(
       return with(nodes, settings.with(overrides));
     }
 
+    /// Returns a copy with the given Java code.
+    public ClusterPlan withJava(List<JavaCode> code) {
+      return new ClusterPlan(namedSystem, deployment, nodes, settings, links, image, running, code);
+    }
+
     /// Returns a copy with the given image.
     public ClusterPlan withImage(String newImage) {
-      return new ClusterPlan(namedSystem, deployment, nodes, settings, links, newImage, running);
+      return new ClusterPlan(
+          namedSystem, deployment, nodes, settings, links, newImage, running, java);
     }
   }
 
@@ -539,9 +587,20 @@ public record Experiment(
   /// Returns the workload, as the cluster runs it.
   ///
   /// @throws InvalidInputException if there is no such workload, or the cluster can't run it
-  public Workload workload() {
-    Workload workload = SupportedWorkloads.of(cluster).require(load.workload());
+  public WorkloadPlan workload() {
+    WorkloadPlan workload = SupportedWorkloads.of(cluster).require(load.workload());
     return cluster.running().isPresent() ? workload.confined() : workload;
+  }
+
+  /// Returns whether the workload comes with Labrys, so that its check needs neither the system nor
+  /// any code of the user.
+  public boolean hasBuiltInWorkload() {
+    return Workloads.BUILT_IN.names().contains(Workloads.nameIn(load.workload()));
+  }
+
+  /// Returns the check of each model of the workload.
+  public Map<String, Check> checks() {
+    return (hasBuiltInWorkload() ? Workloads.BUILT_IN.named(load.workload()) : workload()).checks();
   }
 
   /// Limits `work` to the configured rate.

@@ -1,6 +1,7 @@
 package dev.labrys.harness.experiment.spec;
 
 import dev.labrys.cluster.Client;
+import dev.labrys.cluster.ClientFactory;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.running.ClusterFile;
@@ -37,7 +38,7 @@ public final class ExperimentBuilder {
   private Duration time = Duration.ofSeconds(DEFAULT_TIME_SECONDS);
   private @Nullable Duration timeout;
   private Tuning tuning = Tuning.NONE;
-  private Client.Routing routing = Client.Routing.OWN_NODE;
+  private Client.@Nullable Routing routing;
   private @Nullable NemesisPlan nemesis;
   private HuntContext huntContext = HuntContext.NONE;
   private boolean isShrunk;
@@ -154,7 +155,7 @@ public final class ExperimentBuilder {
   ///
   /// @throws InvalidInputException if a value is out of range
   public Experiment build() {
-    String selectedWorkload = workload == null ? cluster.tested().defaultWorkload() : workload;
+    String selectedWorkload = workload == null ? cluster.defaultWorkload() : workload;
     cluster.running().ifPresent(this::checkLimits);
     return new Experiment(
         name == null ? selectedWorkload : name,
@@ -171,7 +172,7 @@ public final class ExperimentBuilder {
                     .clientTimeout()
                     .orElse(Duration.ofSeconds(DEFAULT_TIMEOUT_SECONDS))
                 : timeout,
-            routing),
+            routing == null ? defaultRouting() : routing),
         nemesis == null ? withDefaultRecovery(Plan.NONE) : nemesis,
         huntContext,
         isShrunk);
@@ -189,6 +190,15 @@ public final class ExperimentBuilder {
         .map(ClusterFile::maxRate)
         .or(() -> cluster.tuning().rate().map(Long::intValue))
         .orElse(simulatesServers ? SIMULATED_SERVER_RATE : DEFAULT_RATE);
+  }
+
+  private Client.Routing defaultRouting() {
+    return cluster
+        .systemSettings()
+        .extensions()
+        .client()
+        .map(ClientFactory::routing)
+        .orElse(Client.Routing.OWN_NODE);
   }
 
   private NemesisPlan withDefaultRecovery(Plan plan) {

@@ -10,6 +10,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.harness.report.RunReport;
+import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.nemesis.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ public record ExperimentFile(
   /// @param systemName the name that the system reports
   /// @param clusterPath the path of the cluster file; empty unless the cluster was already running
   /// @param clusterFile the contents of that file
+  /// @param java the Java code that was chosen besides that of the system file
   public record Cluster(
       String system,
       String systemName,
@@ -53,7 +55,9 @@ public record ExperimentFile(
       String links,
       String image,
       String clusterPath,
-      String clusterFile) {
+      String clusterFile,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          List<JavaCode> java) {
     private static Cluster of(Experiment.ClusterPlan plan) {
       return new Cluster(
           plan.tested().reference(),
@@ -64,7 +68,8 @@ public record ExperimentFile(
           plan.links().text(),
           plan.image(),
           plan.running().map(running -> running.file().toString()).orElse(""),
-          plan.running().map(ClusterFile::text).orElse(""));
+          plan.running().map(ClusterFile::text).orElse(""),
+          plan.java());
     }
 
     /// Returns whether this describes `other`, apart from the cluster file. A saved one is never
@@ -83,13 +88,14 @@ public record ExperimentFile(
 
     private Experiment.ClusterPlan plan(Optional<ClusterFile> running) {
       return new Experiment.ClusterPlan(
-          system,
-          deployment,
-          nodes,
-          Settings.parse(settings),
-          LinkPlan.parse(links),
-          image,
-          running);
+              system,
+              deployment,
+              nodes,
+              Settings.parse(settings),
+              LinkPlan.parse(links),
+              image,
+              running)
+          .withJava(java);
     }
   }
 
@@ -214,7 +220,10 @@ public record ExperimentFile(
             cluster.links(),
             convert.apply(cluster.image()),
             convert.apply(cluster.clusterPath()),
-            cluster.clusterFile());
+            cluster.clusterFile(),
+            cluster.java().stream()
+                .map(code -> code.withPath(convert.apply(code.path())))
+                .toList());
     return new ExperimentFile(
         labrysExperiment, name, seed, converted, load, nemesis, shrunk, failFast, versions);
   }

@@ -3,43 +3,51 @@ package dev.labrys.harness.experiment.spec;
 import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.workload.Workload;
+import dev.labrys.workload.WorkloadPlan;
 import dev.labrys.workload.Workloads;
 import java.util.List;
 
 /// The workloads that a cluster can run.
-public record SupportedWorkloads(String system, Operations operations) {
-  /// Returns the workloads of `cluster`, without building or starting anything.
+///
+/// @param all the workloads that exist, including the user's own
+public record SupportedWorkloads(String system, Operations operations, Workloads all) {
+  /// Returns the workloads of `cluster`, without building or starting it.
   public static SupportedWorkloads of(Experiment.ClusterPlan cluster) {
-    return new SupportedWorkloads(cluster.system(), cluster.operations());
+    return new SupportedWorkloads(
+        cluster.system(),
+        cluster.operations(),
+        Workloads.BUILT_IN.plus(cluster.userCode().workloads()));
   }
 
   public List<String> names() {
-    return Workloads.names(operations);
+    return all.runningOn(operations).names();
   }
 
   /// Returns the workloads that test one of the system's own models.
   public List<String> own() {
-    return Workloads.names(new Operations(false, operations.models())).stream()
-        .filter(name -> !name.equals(Workloads.DEFAULT))
+    return all.runningOn(new Operations(false, operations.models())).members().stream()
+        .map(Workload::name)
         .toList();
   }
 
   /// Returns whether the cluster can run a workload, such as `queue:keys=2`.
-  ///
-  /// @throws InvalidInputException if there is no such workload
   public boolean contains(String workload) {
-    return names().contains(Workloads.named(workload).name());
+    return names().contains(Workloads.nameIn(workload));
   }
 
   /// Returns a workload. `mixed` combines only those that the cluster can run.
   ///
   /// @throws InvalidInputException if there is no such workload, or the cluster can't run it
-  public Workload require(String workload) {
+  public WorkloadPlan require(String workload) {
     if (!contains(workload)) {
+      String name = all.named(workload).name();
       throw new InvalidInputException(
-          "this cluster of %s lacks the operations of the workload '%s'; use one of: %s"
-              .formatted(system, workload, String.join(", ", names())));
+          Workloads.BUILT_IN.names().contains(name)
+              ? "this cluster of %s lacks the operations of the workload '%s'; use one of: %s"
+                  .formatted(system, workload, String.join(", ", names()))
+              : "clients can't perform the workload '%s' on %s: list it under 'operations' in the system file, add a ClientFactory, or give it an emulation for a key/value store"
+                  .formatted(name, system));
     }
-    return Workloads.named(workload, names());
+    return all.runningOn(operations).named(workload);
   }
 }

@@ -1,6 +1,8 @@
 package dev.labrys.harness.experiment.store;
 
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.review.Check;
+import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
@@ -21,12 +23,16 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The folder of a run, which contains everything needed to judge, report and replay it.
-public record RunFolder(Path path) {
+///
+/// @param isTrusted whether the user vouches for the code that the run names, even without a
+///   signature
+public record RunFolder(Path path, boolean isTrusted) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final String EXPERIMENT = "experiment.json";
@@ -35,6 +41,10 @@ public record RunFolder(Path path) {
 
   /// The maximum number of other runs that are saved with a finding.
   public static final int MAX_OTHERS = 20;
+
+  public RunFolder(Path path) {
+    this(path, false);
+  }
 
   public RunFolder {
     path = path.toAbsolutePath().normalize();
@@ -173,6 +183,22 @@ public record RunFolder(Path path) {
       others.add(read(other(others.size() + 1)));
     }
     return others;
+  }
+
+  /// Returns the checks of this run's workload.
+  ///
+  /// @throws InvalidInputException if they are a user's code, and the run is neither trusted nor
+  ///   signed
+  public Map<String, Check> checks() throws IOException {
+    Experiment experiment = readExperiment();
+    if (!experiment.hasBuiltInWorkload()
+        && !isTrusted
+        && !RunSignature.covers(this, experiment.cluster())) {
+      throw new InvalidInputException(
+          "checking %s would execute the Java code of its workload; if you trust it, add --trust"
+              .formatted(name()));
+    }
+    return experiment.checks();
   }
 
   /// Adds to the [other runs][#readOthers], up to a limit. They become trusted if this run is.

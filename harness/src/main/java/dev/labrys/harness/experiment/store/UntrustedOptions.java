@@ -33,6 +33,7 @@ public final class UntrustedOptions {
     if (system.isEmpty() && cluster.running().isEmpty()) {
       options.add("--system " + cluster.system());
     }
+    cluster.java().forEach(code -> options.add("--java " + code));
     if (!cluster.image().isEmpty()) {
       options.add("--image " + cluster.image());
     }

@@ -1,6 +1,7 @@
 package dev.labrys.harness.experiment.story;
 
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Rule;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.cluster.NodeId;
@@ -8,7 +9,6 @@ import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.Operation;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
-import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.sdk.node.Feature;
@@ -127,6 +127,16 @@ record Facts(
     return Optional.empty();
   }
 
+  /// Returns the rule that the violation breaks.
+  String rule() {
+    return report.checkResults().stream()
+        .filter(result -> result.violation().equals(Optional.of(violation)))
+        .flatMap(result -> result.rule().stream())
+        .findFirst()
+        .map(Rule::statement)
+        .orElseGet(() -> Wording.rule(violation));
+  }
+
   Fact.Stop stop(Moment crash) {
     String node = NodeId.numbered(crash.node).name();
     long nanos = crash.nanos - originNanos();
@@ -176,7 +186,7 @@ record Facts(
 
   Optional<Fact.LastWrite> lastWrite() {
     return report.history().operations().stream()
-        .filter(operation -> operation.isOk() && OperationEffects.isWrite(operation))
+        .filter(operation -> operation.isOk() && record.history().isWrite(operation))
         .map(Operation::returnTime)
         .filter(nanos -> nanos <= violation.timeNanos())
         .max(Long::compare)

@@ -124,7 +124,7 @@ final class Illustration {
             .toList();
     return new Story(
         facts.violation(),
-        Wording.rule(facts.violation()),
+        facts.rule(),
         indexes,
         steps,
         messages,

@@ -1,5 +1,6 @@
 package dev.labrys.harness.experiment.story;
 
+import dev.labrys.checker.result.Rule;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.Tactic;
@@ -7,7 +8,7 @@ import dev.labrys.harness.report.Seconds;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import dev.labrys.history.record.OperationEffects;
+import dev.labrys.history.record.Access;
 import dev.labrys.sdk.node.Summary;
 import java.util.List;
 import java.util.Map;
@@ -117,8 +118,7 @@ record Wording(int nodes, boolean knowsRoles) {
         call.isPending()
             ? "?"
             : switch (operation.outcome()) {
-              case Outcome.Ok(Value output) ->
-                  output.isNil() && OperationEffects.isWrite(operation) ? "ok" : output.brief();
+              case Outcome.Ok(Value output) -> isAcknowledgment(operation) ? "ok" : output.brief();
               case Outcome.Failed _ -> "failed";
               case Outcome.Unknown _ -> "?";
             };
@@ -128,14 +128,17 @@ record Wording(int nodes, boolean knowsRoles) {
         + outcome;
   }
 
+  private static boolean isAcknowledgment(Operation success) {
+    return success.output().isNil()
+        && Access.implied(success.function(), success.input()) == Access.WRITE;
+  }
+
   private static String call(Fact.Call call) {
     Operation operation = call.operation();
     String outcome =
         switch (operation.outcome()) {
           case Outcome.Ok(Value output) ->
-              output.isNil() && OperationEffects.isWrite(operation)
-                  ? "succeeds"
-                  : "returns " + output.brief();
+              isAcknowledgment(operation) ? "succeeds" : "returns " + output.brief();
           case Outcome.Failed _ -> "fails";
           case Outcome.Unknown _ -> "has an unknown outcome";
         };
@@ -197,34 +200,14 @@ record Wording(int nodes, boolean knowsRoles) {
           Invariant.titled(violation.property())
               .map(Invariant::rule)
               .orElse("This check is not one of the invariants in the Raft paper.");
-      case LOST_WRITE ->
-          "An acknowledged write is committed, and a committed entry is never lost (Raft paper,"
-              + " §5.4).";
-      case OFFSET_CONFLICT ->
-          "Each offset of a log has one message, and later messages have higher offsets.";
-      case SKIPPED_MESSAGE -> "A reader gets all messages of a log, in order.";
+      case LOST_WRITE -> Rule.LOST_WRITE.statement();
       case DIVERGED_REPLICA ->
           "All replicas apply the same commands, and so reach the same state (Raft paper, §2).";
-      case ABORTED_READ ->
-          "A request that was reported as failed never takes effect (Raft paper, §8).";
-      case STALE_READ ->
-          "A read reflects every write that completed before it began (Raft paper, §8).";
-      case INCONSISTENT_HISTORY ->
-          "Each operation takes effect once, between its call and its response (Raft paper, §8).";
+      case ABORTED_READ -> Rule.ABORTED_READ.statement();
+      case STALE_READ -> Rule.STALE_READ.statement();
+      case INCONSISTENT_HISTORY -> Rule.INCONSISTENT_HISTORY.statement();
       case CORRUPT_VALUE -> "A key has only values that a client has written to it.";
-      case REVISION_CONFLICT ->
-          "Each change of the store gets one revision, which is higher than all earlier ones.";
-      case MISSED_EVENT ->
-          "A watch delivers all changes up to a revision before it moves past that revision.";
-      case UNORDERED_EVENT ->
-          "A watch moves only forward from its start, and delivers each change once.";
-      case INCORRECT_EVENT -> "Each event of a watch describes a committed change of its keys.";
-      case INCOMPLETE_EVENT ->
-          "An event includes the previous state of its key, unless that has been compacted.";
-      case EARLY_EXPIRY ->
-          "Unless it is revoked, a lease lasts for its time to live after each renewal.";
-      case LATE_EXPIRY ->
-          "A lease ends when it is revoked or not renewed, and its keys are deleted with it.";
+      case GUARANTEE -> "The workload defines this guarantee.";
       case FAILED_RESTART ->
           "A node that has stopped recovers from its stable storage (Raft paper, §2).";
       case CRASH ->

@@ -145,7 +145,8 @@ final class AuditTest {
     cluster.advance(SECOND);
     RunRecord record = recorder.toRecord();
     return new Audited(
-        record, RunCheck.of(record, Optional.empty(), SearchBudget.standard()).checkResults());
+        record,
+        RunCheck.of(record, Optional.empty(), Map.of(), SearchBudget.standard()).checkResults());
   }
 
   private void poll(RunRecorder recorder) {

@@ -11,9 +11,10 @@ import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
+import dev.labrys.history.record.Setup;
 import dev.labrys.workload.Context;
 import dev.labrys.workload.Generator;
-import dev.labrys.workload.Workload;
+import dev.labrys.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,8 @@ final class SupportedWorkloadsTest {
 
   @Test
   void systemWithoutKeysRunsOnlyItsOwnWorkloads() {
-    SupportedWorkloads supported = new SupportedWorkloads("x", Operations.of(List.of("queue")));
+    SupportedWorkloads supported =
+        new SupportedWorkloads("x", Operations.of(List.of("queue")), Workloads.BUILT_IN);
 
     assertThat(supported.own()).containsExactly("queue");
     assertThat(supported.contains("register")).isFalse();
@@ -51,19 +53,20 @@ final class SupportedWorkloadsTest {
 
   @Test
   void misspelledOperationsAreAnError() {
-    assertThatThrownBy(new SupportedWorkloads("x", Operations.of(List.of("quue")))::names)
+    assertThatThrownBy(
+            new SupportedWorkloads("x", Operations.of(List.of("quue")), Workloads.BUILT_IN)::names)
         .hasMessageStartingWith("unknown entry 'quue' under 'operations'");
   }
 
   @Test
   void misspelledWorkloadIsAnError() {
-    assertThatThrownBy(() -> of("etcd").contains("quue"))
+    assertThatThrownBy(() -> of("etcd").require("quue"))
         .hasMessageStartingWith("unknown workload 'quue'");
   }
 
   private static List<String> models(String system, String workload) {
-    return of(system).require(workload).checkers().stream()
-        .map(Workload.CheckerSpec::model)
+    return of(system).require(workload).recordedChecks().stream()
+        .map(Setup.ModelCheck::model)
         .toList();
   }
 

@@ -1,11 +1,9 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemMissingException;
-import dev.labrys.cluster.host.FileTrees;
-import dev.labrys.cluster.host.ShutdownCleanup;
 import dev.labrys.cluster.host.TemporaryFolders;
-import dev.labrys.cluster.host.UserCache;
 import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.harness.systemfile.artifacts.BuildCache;
 import dev.labrys.harness.systemfile.artifacts.MavenLibraries;
@@ -129,7 +127,7 @@ final class Builds implements AutoCloseable {
         .get(
             command,
             () ->
-                new BuildCache(cacheFolder()).computeIfAbsent(program, identify(command), install))
+                BuildCache.ofUser().computeIfAbsent(program, identify(command), install))
         .resolve(binary);
   }
 
@@ -179,7 +177,7 @@ final class Builds implements AutoCloseable {
   private Map<String, List<String>> build(
       Recipe system, Map<String, List<String>> settings, boolean isPatched) throws IOException {
     vendorSdk(system);
-    BuildCache cache = new BuildCache(cacheFolder());
+    BuildCache cache = BuildCache.ofUser();
     Map<String, List<String>> values = inputs(system, settings, cache);
     if (isPatched) {
       Path bugs = ReadyMadeSystems.bugFolderOf(system.base().orElse(system.file()));
@@ -206,7 +204,7 @@ final class Builds implements AutoCloseable {
           cache.computeIfAbsent(system.name(), key, empty -> run(system, values, empty, cache));
     } else {
       folder = new TemporaryFolders().create("build");
-      resources.push(deleteLater(folder));
+      resources.push(TemporaryFolders.deleteLater(folder));
       run(system, values, folder, cache);
     }
     Path notes = folder.resolve("warnings.txt");
@@ -233,7 +231,7 @@ final class Builds implements AutoCloseable {
       return Optional.empty();
     }
     // The lock of this entry keeps other commands out.
-    new BuildCache(cacheFolder()).update("vendor", "", _ -> sdk.get().update(system.file()));
+    BuildCache.ofUser().update("vendor", "", _ -> sdk.get().update(system.file()));
     return Optional.of(VendoredSdk.directory(system.file()));
   }
 
@@ -253,7 +251,7 @@ final class Builds implements AutoCloseable {
   /// rewritten program are cached.
   static List<String> jvmHost(JavaCommand program) throws IOException {
 
-    BuildCache cache = new BuildCache(cacheFolder());
+    BuildCache cache = BuildCache.ofUser();
     Path sources = sources().resolve("simulator/jvm/runtime");
     String key =
         System.getProperty("java.home")
@@ -280,7 +278,7 @@ final class Builds implements AutoCloseable {
   /// Returns the folder with the built [Stub].
   static Path stub() throws IOException {
     Path sources = sources().resolve("simulator/stub");
-    return new BuildCache(cacheFolder())
+    return BuildCache.ofUser()
         .computeIfAbsent(
             "stub",
             fingerprint(List.of(sources)),
@@ -306,11 +304,11 @@ final class Builds implements AutoCloseable {
 
   /// Returns a copy of the bundled files, with the paths that they have in a checkout.
   static Path sources() throws IOException {
-    return bundled(new BuildCache(cacheFolder()));
+    return bundled(BuildCache.ofUser());
   }
 
   static Path javaSdk() throws IOException {
-    return JavaSdk.jar(new BuildCache(cacheFolder()));
+    return JavaSdk.jar(BuildCache.ofUser());
   }
 
   private static Path bundled(BuildCache cache) throws IOException {
@@ -374,7 +372,7 @@ final class Builds implements AutoCloseable {
     return Stream.concat(
             preparation.programs().keySet().stream()
                 .flatMap(name -> Preparation.find(name).stream()),
-            classPath().filter(_ -> preparation.uses("labrys-classpath")))
+            JavaCode.runnerClassPath().filter(_ -> preparation.uses("labrys-classpath")))
         .map(file -> file + "@" + file.toFile().lastModified())
         .collect(Collectors.joining(" "));
   }
@@ -389,36 +387,5 @@ final class Builds implements AutoCloseable {
     return variables.entrySet().stream()
         .map(variable -> " " + variable)
         .collect(Collectors.joining());
-  }
-
-  private static Stream<Path> classPath() {
-    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-        .map(entry -> Path.of(entry).toAbsolutePath());
-  }
-
-  private static Path cacheFolder() throws IOException {
-    File folder = UserCache.folder().toFile();
-    if (folder.mkdirs() || folder.canWrite()) {
-      return folder.toPath();
-    }
-    // A container may have no writable home.
-    Path temporary = new TemporaryFolders().create("build");
-    Closeable _ = deleteLater(temporary);
-    return temporary;
-  }
-
-  /// Deletes `folder` when the result is closed, or else when the JVM exits.
-  private static Closeable deleteLater(Path folder) {
-    ShutdownCleanup hook = new ShutdownCleanup("a build is left behind", () -> delete(folder));
-    hook.register();
-    return () -> {
-      delete(folder);
-      hook.close();
-    };
-  }
-
-  /// Deletes a folder. This is synchronized because a command may end while its shutdown hooks run.
-  private static synchronized void delete(Path folder) throws IOException {
-    FileTrees.delete(folder);
   }
 }

@@ -121,7 +121,7 @@ final class DescribedProgram
     this.runbook =
         system.deployment() == Deployment.RUNNING
             ? file.operator().requestsOnly(this::call)
-            : file.operator().runbook(launcher, this::call);
+            : file.operator().runbook(launcher, this::call).with(system.extensions().commands());
   }
 
   @Override
@@ -300,7 +300,7 @@ final class DescribedProgram
   @Override
   public Optional<NodeStatus> status(
       NodeId node, Function<String, Address> ports, Duration timeout) {
-    if (file.client().isPresent()) {
+    if (hasJavaClient() && file.gateway().isEmpty()) {
       return clients().status(ports.apply(CLIENT_PORT), system);
     }
     try {
@@ -490,12 +490,12 @@ final class DescribedProgram
 
   @Override
   public Client client(SequencedMap<NodeId, Address> nodes, Client.Routing routing) {
-    if (file.client().isPresent()) {
+    // Beside a Java client, gateways still serve the status and admin requests.
+    startGateways(nodes);
+    if (hasJavaClient()) {
       return clients().client(nodes, routing, system);
     }
     SequencedMap<String, Address> endpoints = new LinkedHashMap<>();
-
-    startGateways(nodes);
     nodes.forEach((node, address) ->
         endpoints.put(node.name(), gateways.find(node).map(Gateway::address).orElse(address)));
     return new LineClient(
@@ -505,6 +505,7 @@ final class DescribedProgram
   @Override
   public boolean readsLocally(String model) {
     return file.admin().requests().contains(Administration.Request.LOCAL_GET)
+        && !hasJavaClient()
         && !file.operations().models().contains(model);
   }
 
@@ -527,7 +528,11 @@ final class DescribedProgram
 
   private synchronized ClientFactory clients() {
     values();
-    return clients.orElseThrow();
+    return system.extensions().client().or(() -> clients).orElseThrow();
+  }
+
+  private boolean hasJavaClient() {
+    return file.client().isPresent() || system.extensions().client().isPresent();
   }
 
   /// Starts the missing gateways together, because each may wait for the others.

@@ -100,6 +100,12 @@ public enum Field {
       "What a server offers, if not just `key-value` (get, put and compare-and-set). Any other"
           + " entry is a model whose [operations](operations.md) it has itself, such as `watch`."
           + " Hunts draw their workloads."),
+  JAVA(
+      "java",
+      STRING,
+      Scope.ALL,
+      "A Java file with [your own workloads, client or faults](../how-to/own-test.md), relative to"
+          + " this file. Runs and hunts then use its workloads by default."),
   FAULTS(
       "faults",
       STRING.orElse(SystemUnderTest.DEFAULT_FAULTS),

@@ -31,17 +31,6 @@ record OperatorFields(
   private static final String EACH = "each";
   private static final String TARGET_VERSION = "target-version";
 
-  /// The effects that a command may declare. The others need evidence that only Labrys's own faults
-  /// record.
-  static final List<FaultEffect> EFFECTS =
-      List.of(
-          FaultEffect.MAY_CRASH,
-          FaultEffect.MAY_DEPOSE_LEADER,
-          FaultEffect.CHANGES_MEMBERSHIP,
-          FaultEffect.FAILS_WRITES,
-          FaultEffect.DELAYS_WRITES,
-          FaultEffect.CUTS_OFF_CLIENTS);
-
   /// A request of the line protocol, or else a command line.
   record Call(Template template, boolean isRequest) {
     /// Returns this call with one placeholder substituted.
@@ -183,10 +172,10 @@ record OperatorFields(
   }
 
   private static FaultEffect effect(Yaml yaml) {
-    return EFFECTS.stream()
+    return Runbook.Declaration.EFFECTS.stream()
         .filter(effect -> effect.toString().equals(YamlFields.text(yaml)))
         .findFirst()
-        .orElseThrow(() -> yaml.error("expected one of " + EFFECTS));
+        .orElseThrow(() -> yaml.error("expected one of " + Runbook.Declaration.EFFECTS));
   }
 
   /// Returns the commands that are available with these settings.

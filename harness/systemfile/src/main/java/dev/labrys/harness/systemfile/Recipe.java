@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Program;
@@ -30,6 +31,7 @@ record Recipe(
     Optional<Template> start,
     Optional<Template> simulate,
     Optional<JavaClient> client,
+    Optional<JavaCode> java,
     Addresses addresses,
     Template memberFormat,
     Map<String, Template> environment,

@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.cluster.LogPatterns;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.Operations;
@@ -108,6 +109,9 @@ final class SystemFile {
         templates.optional(fields, Field.START),
         templates.optional(fields, Field.SIMULATE),
         fields.optional(Field.CLIENT.key(), yaml -> client(yaml, fields, templates)),
+        fields.optional(
+            Field.JAVA.key(),
+            yaml -> JavaCode.parse(YamlFields.text(yaml), file.resolveSibling(""))),
         addresses,
         templates.required(fields, Field.MEMBER_FORMAT),
         fields.map(Field.ENVIRONMENT.key(), yaml -> templates.parse(yaml, Field.ENVIRONMENT)),

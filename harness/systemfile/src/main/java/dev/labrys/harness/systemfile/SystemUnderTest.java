@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.LogPatterns;
@@ -98,14 +99,17 @@ public record SystemUnderTest(
             .anyMatch(varied -> varied.name().equals(setting) && varied.values().contains(value));
   }
 
-  /// Returns the operations that clients can use. Only get, put and compare-and-set pass through
-  /// the simulator protocol, or can be confined to a key prefix by a built-in system.
+  /// Returns the operations that clients can use. A built-in system can confine only get, put and
+  /// compare-and-set to a key prefix.
   public Operations operations(Deployment deployment) {
-    boolean isBuiltIn = recipe.driver() == Recipe.DriverName.BUILT_IN;
-    return deployment == (isBuiltIn ? Deployment.RUNNING : Deployment.SIMULATION)
-            && !recipe.simulatesBinaries()
+    return recipe.driver() == Recipe.DriverName.BUILT_IN && deployment == Deployment.RUNNING
         ? Operations.KEY_VALUE
         : recipe.operations();
+  }
+
+  /// Returns the Java file that the system file names.
+  public Optional<JavaCode> java() {
+    return recipe.java();
   }
 
   /// Returns whether a Java client replaces the line protocol.
@@ -153,6 +157,11 @@ public record SystemUnderTest(
     if (prefersSimulation || !deployments().contains(Deployment.PROCESSES)) {
       return Deployment.SIMULATION;
     }
+    return realDeployment();
+  }
+
+  /// Returns the default deployment of a test that can't be simulated.
+  public Deployment realDeployment() {
     return recipe.image().isEmpty() ? Deployment.PROCESSES : Deployment.CONTAINERS;
   }
 

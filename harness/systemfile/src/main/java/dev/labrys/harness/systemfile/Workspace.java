@@ -68,6 +68,9 @@ public final class Workspace implements AutoCloseable {
     SystemSettings settings = chosen.with(resolve(system, chosen.options()));
     Optional<ProgramFactory> factory = recipe.factory();
     if (factory.isPresent()) {
+      if (chosen.extensions().client().isPresent()) {
+        throw new InvalidInputException(system.name() + " works only with its own client");
+      }
       return factory.get().program(settings);
     }
     if (recipe.start().isEmpty() && recipe.compose().isEmpty()) {

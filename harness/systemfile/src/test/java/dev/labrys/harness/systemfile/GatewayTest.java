@@ -9,7 +9,6 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Runbook;
-import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.credentials.Tls;
@@ -172,7 +171,7 @@ final class GatewayTest {
         SystemFile.parse(folder.resolve("mystore.yaml"), gateway, Optional.empty());
     Program program =
         workspace.program(
-            system, new SystemSettings(Deployment.RUNNING, Settings.NONE, "", "", credentials));
+            system, SystemSettings.of(Deployment.RUNNING).forClients("", credentials));
     TreeMap<NodeId, Address> nodes = new TreeMap<>(Map.of(N1, new Address("127.0.0.1", 9)));
 
     assertThat(system.supportedCredentials()).isEqualTo(credentials.kinds());

@@ -10,6 +10,7 @@ import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import com.networknt.schema.ValidationMessage;
 import dev.labrys.checker.run.raft.Waivers;
+import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.container.ComposeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,7 +111,7 @@ final class SystemSchemaTest {
       case COMMANDS -> map(object(field.nested()));
       case SETTINGS -> map(keys(Setting.KEYS));
       case COMPOSE -> keys(ComposeSpec.FIELDS);
-      case COMMANDS_EFFECTS -> list(constants(OperatorFields.EFFECTS));
+      case COMMANDS_EFFECTS -> list(constants(Runbook.Declaration.EFFECTS));
       case WAIVED_INVARIANTS -> list(constants(Waivers.OPTIONAL));
       default -> declaredType(field);
     };

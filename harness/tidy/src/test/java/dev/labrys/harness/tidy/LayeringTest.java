@@ -153,6 +153,8 @@ final class LayeringTest {
                   "checker",
                   "cluster",
                   "cluster.process",
+                  "workload",
+                  "com.fasterxml.jackson..",
                   "cluster.container",
                   "simulator.api",
                   "history.record",
@@ -184,7 +186,7 @@ final class LayeringTest {
                   "raft.node",
                   "cluster.keyvalue.line",
                   "history.record"),
-              may("workload", "history.record", "history", "cluster"),
+              may("workload", "history.record", "history", "cluster", "checker", "checker.run"),
               may(
                   "nemesis",
                   "history.record",
@@ -235,6 +237,7 @@ final class LayeringTest {
               may(
                   "harness.scenario",
                   "harness.systemfile",
+                  "workload",
                   "com.fasterxml.jackson.annotation",
                   "history",
                   "cluster",
@@ -316,7 +319,7 @@ final class LayeringTest {
       Pattern.compile("<artifactId>(labrys-[^<]+)</artifactId>");
 
   /// The top-level components, which may depend on anything, and which nothing may depend on.
-  private static final Set<String> TOP_LEVEL = Set.of("harness.cli", "harness.tidy");
+  private static final Set<String> TOP_LEVEL = Set.of("harness.api", "harness.cli", "harness.tidy");
 
   private static Map.Entry<String, List<String>> may(String name, String... used) {
     // The interfaces of clusters use the record's types, such as NodeStatus, and the record uses

@@ -10,6 +10,7 @@ import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.keyvalue.KeyValueClient;
 import dev.labrys.cluster.keyvalue.line.LineConnection;
@@ -49,7 +50,12 @@ import java.util.stream.Stream;
 /// @param options additional command-line options
 /// @param keyPrefix the prefix of all client keys; empty if clients may use any key
 public record RaftProgram(
-    List<String> java, String cluster, List<String> options, String keyPrefix, boolean writesEvents)
+    List<String> java,
+    String cluster,
+    List<String> options,
+    String keyPrefix,
+    boolean writesEvents,
+    Runbook runbook)
     implements Program,
         Program.Admin,
         Program.DataFiles,
@@ -65,7 +71,11 @@ public record RaftProgram(
 
   /// Returns the program for a cluster that is already running.
   static RaftProgram running(String cluster, String keyPrefix) {
-    return new RaftProgram(List.of(), cluster, List.of(), keyPrefix, false);
+    return new RaftProgram(List.of(), cluster, List.of(), keyPrefix, false, Runbook.NONE);
+  }
+
+  RaftProgram with(List<Runbook.Command> commands) {
+    return new RaftProgram(java, cluster, options, keyPrefix, writesEvents, runbook.with(commands));
   }
 
   /// Returns the image built on `base`, or on a base that needs no download if `base` is empty.
@@ -80,7 +90,8 @@ public record RaftProgram(
         cluster,
         options,
         "",
-        true);
+        true,
+        Runbook.NONE);
   }
 
   /// Returns the jars or directories that contain the classes of the server.
@@ -120,11 +131,11 @@ public record RaftProgram(
             "-XX:-UsePerfData",
             "-cp",
             String.join(File.pathSeparator, classPath().stream().map(Path::toString).toList()));
-    return new RaftProgram(java, cluster, options, "", true);
+    return new RaftProgram(java, cluster, options, "", true, Runbook.NONE);
   }
 
   RaftProgram withoutEvents() {
-    return new RaftProgram(java, cluster, options, keyPrefix, false);
+    return new RaftProgram(java, cluster, options, keyPrefix, false, Runbook.NONE);
   }
 
   @Override

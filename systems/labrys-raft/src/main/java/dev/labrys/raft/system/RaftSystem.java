@@ -40,9 +40,10 @@ public record RaftSystem() implements InProcessFactory {
     // Concurrent runs may reuse each other's ports, so each cluster gets a unique name.
     String unique = NAME + "-" + RunTag.next().text();
     if (settings.deployment() == Deployment.CONTAINERS) {
-      return RaftProgram.inImage(unique, options);
+      return RaftProgram.inImage(unique, options).with(settings.extensions().commands());
     }
-    RaftProgram program = RaftProgram.ofThisJvm(unique, options);
+    RaftProgram program =
+        RaftProgram.ofThisJvm(unique, options).with(settings.extensions().commands());
     return settings.options().isTrue(EVENTS) ? program : program.withoutEvents();
   }
 

@@ -3,6 +3,7 @@ package dev.labrys.raft.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Action;
+import dev.labrys.cluster.Operations;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
 import dev.labrys.raft.mutant.RaftSetup;
@@ -35,7 +36,8 @@ final class DeterminismTest {
       simulation.observe(new Trace(lines::add));
 
       simulation.start();
-      keepWriting(simulation, new SimClient(simulation, raft, 1, false, SECOND));
+      keepWriting(
+          simulation, new SimClient(simulation, raft, Operations.KEY_VALUE, 1, false, SECOND));
       for (SimNode node : simulation.nodes()) {
         simulation.run(SECOND);
         node.losePower();

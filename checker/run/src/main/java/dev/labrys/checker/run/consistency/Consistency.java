@@ -1,10 +1,7 @@
 package dev.labrys.checker.run.consistency;
 
 import dev.labrys.checker.Checker;
-import dev.labrys.checker.Checkers;
-import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.model.Models;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.checker.result.Violation;
@@ -12,13 +9,12 @@ import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.history.record.RunHistory;
 import dev.labrys.history.record.RunRecord;
-import dev.labrys.history.record.Setup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
-/// Checks the operations of each model with its checker, and classifies a counterexample.
+/// Checks the operations of a model for linearizability, and classifies a counterexample.
 public final class Consistency {
   private final IntFunction<String> contactedNodes;
 
@@ -26,35 +22,28 @@ public final class Consistency {
     this.contactedNodes = contactedNodes;
   }
 
-  /// Checks each model of the record, with a separate `budget` for each.
-  public static List<CheckResult> check(RunRecord record, SearchBudget budget) {
+  /// Checks the operations that belong to the model with the given name.
+  public static List<CheckResult> check(RunRecord record, String model, Checker checker) {
     RunHistory history = record.history();
+    History part = history.of(model);
     List<CheckResult> results = new ArrayList<>();
-    for (Setup.ModelCheck spec : record.setup().checks()) {
-      if (!spec.isLinearizability()) {
-        continue;
-      }
-      History part = history.of(spec.model());
-      Checker checker = Checkers.named(spec.checker(), Models.named(spec.model()), budget);
-      FailedWrites.of(spec.model(), part)
-          .firstRead(checker.name(), history.errors())
-          .ifPresent(results::add);
-      CheckedHistory checked =
-          new CheckedHistory(spec.model(), checker.name(), part, checker.check(part));
-      Consistency consistency = new Consistency(history::contactedNode);
-      List<LostWrite> lost =
-          checked.verdict() instanceof Verdict.Valid
-              ? List.of()
-              : new LostWrites(record, spec.model()).inHistory();
-      if (checked.verdict() instanceof Verdict.Invalid invalid) {
-        results.addAll(consistency.violations(checked, invalid, lost));
-      } else {
-        // A lost write needs no search, so it is proven even if the search gave up.
-        lost.stream()
-            .limit(1)
-            .forEach(write -> results.add(consistency.result(checker.name(), write)));
-        results.add(new CheckResult.Checked(checked, Optional.empty()));
-      }
+    FailedWrites.of(model, part)
+        .firstRead(checker.name(), history.errors())
+        .ifPresent(results::add);
+    CheckedHistory checked = new CheckedHistory(model, checker.name(), part, checker.check(part));
+    Consistency consistency = new Consistency(history::contactedNode);
+    List<LostWrite> lost =
+        checked.verdict() instanceof Verdict.Valid
+            ? List.of()
+            : new LostWrites(record, model).inHistory();
+    if (checked.verdict() instanceof Verdict.Invalid invalid) {
+      results.addAll(consistency.violations(checked, invalid, lost));
+    } else {
+      // A lost write needs no search, so it is proven even if the search gave up.
+      lost.stream()
+          .limit(1)
+          .forEach(write -> results.add(consistency.result(checker.name(), write)));
+      results.add(new CheckResult.Checked(checked, Optional.empty()));
     }
     return results;
   }

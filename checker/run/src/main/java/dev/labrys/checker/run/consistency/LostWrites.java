@@ -33,16 +33,19 @@ public final class LostWrites {
       Comparator.comparingInt(lost -> lost.write().returnPosition());
   private static final Set<String> REGISTERS = Set.of("register", "cas-register", "kv");
 
+  /// The position of a local read, which is not part of the history.
+  private static final int LOCAL_CALL = Operation.NEVER - 2;
+
   private final RunRecord record;
   private final String model;
   private final Set<Operation> proven;
   private final List<Operation> operations;
-  private final Map<Value, List<Access>> writesByObject;
+  private final Map<Value, List<Step>> writesByObject;
 
   /// A read or a write of one object: an operation, or a step of a transaction.
-  private record Access(Operation operation, Value object, boolean isWrite, Value value) {
+  private record Step(Operation operation, Value object, boolean isWrite, Value value) {
 
-    boolean precedes(Access later) {
+    boolean precedes(Step later) {
       return operation.isOk() && operation.returnPosition() < later.operation.callPosition();
     }
   }
@@ -60,8 +63,8 @@ public final class LostWrites {
     this.writesByObject =
         byObject(
             operations.stream()
-                .filter(each -> each.mayHaveHappened() && OperationEffects.isWrite(each)),
-            Access::isWrite);
+                .filter(each -> each.mayHaveHappened() && record.history().isWrite(each)),
+            Step::isWrite);
   }
 
   /// Returns the lost writes of a run by the replica that lacks them. Those that the whole cluster
@@ -150,8 +153,8 @@ public final class LostWrites {
         Outcome.ok(read.output()),
         timed.nanos(),
         timed.nanos(),
-        Operation.NEVER - 2,
-        Operation.NEVER - 1);
+        LOCAL_CALL,
+        LOCAL_CALL + 1);
   }
 
   private Stream<LostWrite> inReplica(String node, Stream<Operation> reads) {
@@ -162,7 +165,7 @@ public final class LostWrites {
   /// Returns the writes that none of `reads` reflects, in chronological order. For registers it is
   /// reversed, because the latest write is the one that the reads should have returned.
   private Stream<LostWrite> find(String replica, Stream<Operation> reads) {
-    return byObject(reads.filter(Operation::isOk), access -> !access.isWrite()).values().stream()
+    return byObject(reads.filter(Operation::isOk), step -> !step.isWrite()).values().stream()
         .flatMap(ofObject ->
             missing(ofObject)
                 .map(write ->
@@ -170,31 +173,30 @@ public final class LostWrites {
         .sorted(REGISTERS.contains(model) ? CHRONOLOGICAL.reversed() : CHRONOLOGICAL);
   }
 
-  private static Map<Value, List<Access>> byObject(
-      Stream<Operation> operations, Predicate<Access> filter) {
+  private Map<Value, List<Step>> byObject(Stream<Operation> operations, Predicate<Step> filter) {
     return operations
-        .flatMap(LostWrites::accesses)
+        .flatMap(this::steps)
         .filter(filter)
-        .collect(Collectors.groupingBy(Access::object, LinkedHashMap::new, Collectors.toList()));
+        .collect(Collectors.groupingBy(Step::object, LinkedHashMap::new, Collectors.toList()));
   }
 
-  private static Stream<Access> accesses(Operation operation) {
+  private Stream<Step> steps(Operation operation) {
     if (operation.function().equals("txn")) {
       return OperationEffects.steps(operation.isOk() ? operation.output() : operation.input())
-          .map(step -> new Access(operation, step.object(), !step.isRead(), step.value()));
+          .map(step -> new Step(operation, step.object(), !step.isRead(), step.value()));
     }
-    boolean isWrite = OperationEffects.isWrite(operation);
+    boolean isWrite = operation.callPosition() != LOCAL_CALL && record.history().isWrite(operation);
     return Stream.of(
-        new Access(
+        new Step(
             operation, operation.key(), isWrite, isWrite ? operation.input() : operation.output()));
   }
 
   /// Returns the writes that are missing from the reads of one object.
-  private Stream<Access> missing(List<Access> reads) {
-    List<Access> writes = writesByObject.getOrDefault(reads.getFirst().object(), List.of());
-    List<Access> acknowledged =
+  private Stream<Step> missing(List<Step> reads) {
+    List<Step> writes = writesByObject.getOrDefault(reads.getFirst().object(), List.of());
+    List<Step> acknowledged =
         writes.stream()
-            .filter(write -> OperationEffects.changedState(write.operation()))
+            .filter(write -> record.history().changedState(write.operation()))
             .filter(write -> write.precedes(reads.getFirst()))
             .toList();
     if (REGISTERS.contains(model)) {
@@ -213,11 +215,11 @@ public final class LostWrites {
 
   /// Finds the writes that were invoked after all writes that could have produced the final value
   /// had completed.
-  private static Stream<Access> writesAfterFinalValue(
-      List<Access> acknowledged, List<Access> writes, List<Access> reads) {
-    List<Access> sources = new ArrayList<>();
-    for (Value value : reads.stream().map(Access::value).distinct().toList()) {
-      List<Access> candidates = writes.stream().filter(write -> mayProduce(write, value)).toList();
+  private static Stream<Step> writesAfterFinalValue(
+      List<Step> acknowledged, List<Step> writes, List<Step> reads) {
+    List<Step> sources = new ArrayList<>();
+    for (Value value : reads.stream().map(Step::value).distinct().toList()) {
+      List<Step> candidates = writes.stream().filter(write -> mayProduce(write, value)).toList();
       if (candidates.isEmpty() && !value.isNil()) {
         // A value that was never written is corruption, not loss.
         return Stream.empty();
@@ -229,7 +231,7 @@ public final class LostWrites {
   }
 
   /// Returns whether a register may hold `value` right after `write`.
-  private static boolean mayProduce(Access write, Value value) {
+  private static boolean mayProduce(Step write, Value value) {
     return switch (write.operation().function()) {
       case "cas" -> write.value() instanceof Value.Sequence pair && pair.item(1).equals(value);
       case "append" ->
@@ -241,14 +243,14 @@ public final class LostWrites {
   }
 
   /// Returns whether the reads cover every offset of a log up to its end.
-  private static boolean isWholeLog(List<Access> reads) {
+  private static boolean isWholeLog(List<Step> reads) {
     Set<Long> offsets =
         reads.stream().map(read -> number(read.operation().input(), 0)).collect(Collectors.toSet());
     return Collections.max(offsets) < offsets.size()
         && reads.stream().anyMatch(read -> read.value().isNil());
   }
 
-  private static Stream<Access> missingElements(List<Access> acknowledged, List<Access> reads) {
+  private static Stream<Step> missingElements(List<Step> acknowledged, List<Step> reads) {
     Set<Value> present = new HashSet<>();
     reads.forEach(read ->
         OperationEffects.items(read.value()).map(LostWrites::payload).forEach(present::add));
@@ -264,9 +266,9 @@ public final class LostWrites {
 
   /// Finds the first acknowledged increment at which the running sum exceeds the largest final
   /// read. A sum does not tell which others are lost.
-  private static Stream<Access> lostIncrements(List<Access> acknowledged, List<Access> reads) {
+  private static Stream<Step> lostIncrements(List<Step> acknowledged, List<Step> reads) {
     long remaining = reads.stream().mapToLong(read -> number(read.value(), 0)).max().orElse(0);
-    for (Access addition : acknowledged) {
+    for (Step addition : acknowledged) {
       remaining -= number(addition.value(), 1);
       if (remaining < 0) {
         return Stream.of(addition);

@@ -4,6 +4,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
+import dev.labrys.history.Value;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.OperationEffects;
@@ -11,6 +12,7 @@ import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Setup;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,23 +76,45 @@ public final class CoverageCheck {
               "%sonly %d of %d operations succeeded, counting the final reads; a valid run needs %d"
                   .formatted(prefix, successes, counted.size(), MIN_SUCCESSES)));
     }
-    if (history.operations().stream().noneMatch(OperationEffects::changedState)) {
+    if (history.operations().stream().noneMatch(record.history()::changedState)) {
       Map<Integer, String> errors = record.history().errors();
       String error =
           history.operations().reversed().stream()
               .filter(operation ->
-                  OperationEffects.isWrite(operation) && errors.containsKey(operation.index()))
+                  record.history().isWrite(operation) && errors.containsKey(operation.index()))
               .findFirst()
               .map(write -> "; the last error: " + errors.get(write.index()))
               .orElse("");
       return Optional.of(vacuous("no write succeeded", prefix + "no write succeeded" + error));
     }
-    return OperationEffects.hasObservedWrite(history)
-        ? checkKinds(model, history.operations())
+    return hasObservedWrite(history)
+        ? checkKinds(model)
         : Optional.of(
             vacuous(
                 "no write was read back",
                 prefix + "writes succeeded, but no later operation observed any of them"));
+  }
+
+  /// Returns whether any operation observed a non-empty state after a successful write to its key.
+  /// Locks can't be read, so for them a second successful operation counts.
+  private boolean hasObservedWrite(History history) {
+    Map<Value, Integer> firstWrite = new HashMap<>();
+    for (Operation operation : history.operations()) {
+      boolean isAfterWrite =
+          firstWrite.getOrDefault(operation.key(), Operation.NEVER) < operation.callPosition();
+      if (isAfterWrite && operation.isOk() && revealsState(operation)) {
+        return true;
+      }
+      if (record.history().changedState(operation)) {
+        firstWrite.merge(operation.key(), operation.returnPosition(), Math::min);
+      }
+    }
+    return false;
+  }
+
+  private static boolean revealsState(Operation operation) {
+    return OperationEffects.isLocking(operation.function())
+        || OperationEffects.hasData(operation.function(), operation.output());
   }
 
   /// Omits the reads that the audit repeats for each replica, which add nothing to the load.
@@ -99,8 +123,8 @@ public final class CoverageCheck {
     return operations.stream().filter(operation -> operation.callTime() < endNanos).toList();
   }
 
-  private static Optional<CheckResult> checkKinds(String model, List<Operation> operations) {
-    Evidence evidence = Evidence.ofOperations(model, operations);
+  private Optional<CheckResult> checkKinds(String model) {
+    Evidence evidence = Evidence.ofOperations(model, record.history());
     return evidence.untested().stream()
         .findFirst()
         .map(kind ->

@@ -5,9 +5,9 @@ import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.history.Operation;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
-import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.RunHistory;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.sdk.node.Feature;
 import java.util.Collections;
@@ -113,8 +113,8 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
   public static Evidence of(RunRecord record, List<String> settings, Set<Invariant> checked) {
     return new Evidence(Set.of(), checked.stream().map(Subject::of).collect(Collectors.toSet()))
         .plus(
-            record.history().parts().entrySet().stream()
-                .map(part -> ofOperations(part.getKey(), part.getValue().operations()))
+            record.history().parts().keySet().stream()
+                .map(model -> ofOperations(model, record.history()))
                 .reduce(NONE, Evidence::plus))
         .plus(ofFeatures(record.events()))
         .plus(ofRunbook(record.events()))
@@ -139,24 +139,24 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
     configuration.add(
         new Subject(Subject.Kind.CLUSTER_SIZE, Integer.toString(record.setup().nodes().size())));
     settings.forEach(setting -> configuration.add(new Subject(Subject.Kind.SETTING, setting)));
-    if (record.operations().stream().anyMatch(OperationEffects::changedState)) {
+    if (record.operations().stream().anyMatch(record.history()::changedState)) {
       return new Evidence(Set.of(), configuration);
     }
     boolean hasTried =
         record.events().start(Entry.Phase.FINAL_READS).isPresent()
-            && record.operations().stream().anyMatch(OperationEffects::isWrite);
+            && record.operations().stream().anyMatch(record.history()::isWrite);
     return hasTried ? new Evidence(configuration, Set.of()) : NONE;
   }
 
   /// Returns the evidence for each kind of operation of a model. A write counts only if it changed
   /// the state, so a compare-and-set that does not match is no evidence.
-  static Evidence ofOperations(String model, List<Operation> operations) {
+  static Evidence ofOperations(String model, RunHistory history) {
+    List<Operation> operations = history.of(model).operations();
     Function<Operation, Subject> subject = each -> Subject.of(model, each);
     return new Evidence(
         operations.stream().map(subject).collect(Collectors.toSet()),
         operations.stream()
-            .filter(each ->
-                OperationEffects.isWrite(each) ? OperationEffects.changedState(each) : each.isOk())
+            .filter(each -> history.isWrite(each) ? history.changedState(each) : each.isOk())
             .map(subject)
             .collect(Collectors.toSet()),
         operations.stream()

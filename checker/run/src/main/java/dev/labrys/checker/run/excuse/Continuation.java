@@ -79,6 +79,7 @@ public enum Continuation {
       case STALE_READ ->
           kind == Violation.Kind.STALE_READ
               || kind == Violation.Kind.LOST_WRITE
+              || kind == Violation.Kind.GUARANTEE
               || kind == Violation.Kind.INCONSISTENT_HISTORY;
     };
   }

@@ -1,11 +1,11 @@
 package dev.labrys.checker.run.liveness;
 
-import dev.labrys.history.History;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.RunHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -77,12 +77,11 @@ public final class Availability {
 
   /// Returns the availability for writes, or for reads if the workload has no writes. A system can
   /// serve reads while it is unable to commit.
-  public static Availability of(History history) {
-    List<Operation> all = history.operations();
+  public static Availability of(RunHistory history) {
+    List<Operation> all = history.whole().operations();
     List<Operation> writes =
         all.stream()
-            .filter(each ->
-                each.isOk() ? OperationEffects.changedState(each) : OperationEffects.isWrite(each))
+            .filter(each -> each.isOk() ? history.changedState(each) : history.isWrite(each))
             .toList();
     List<Operation> counted = writes.isEmpty() ? all : writes;
     return new Availability(

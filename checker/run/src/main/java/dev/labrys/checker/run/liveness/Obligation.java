@@ -1,7 +1,6 @@
 package dev.labrys.checker.run.liveness;
 
 import dev.labrys.checker.result.Violation;
-import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.Request;
 import java.util.Comparator;
 import java.util.Optional;
@@ -38,9 +37,11 @@ public record Obligation(Kind kind, String node, String key) {
     /// Returns the kind of obligation that a request tests, or empty if the request needs no
     /// replication, such as a poll.
     static Optional<Kind> of(Request request) {
-      return request.isWrite()
-          ? Optional.of(WRITE)
-          : Optional.of(READ).filter(_ -> !OperationEffects.isConsuming(request.function()));
+      return switch (request.access()) {
+        case WRITE -> Optional.of(WRITE);
+        case READ -> Optional.of(READ);
+        case LOCAL -> Optional.empty();
+      };
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.labrys.checker.run.liveness;
 
 import dev.labrys.history.record.Entry;
-import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.Resource;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
@@ -122,7 +121,7 @@ public record Trend(String subject, String remark) {
   private static OptionalLong minLatency(RunRecord record, long fromNanos, long toNanos) {
     return record.operations().stream()
         .filter(each ->
-            OperationEffects.changedState(each)
+            record.history().changedState(each)
                 && each.returnTime() >= fromNanos
                 && each.returnTime() < toNanos)
         .mapToLong(each -> each.returnTime() - each.callTime())

@@ -73,7 +73,7 @@ final class ClusterExtension implements BeforeEachCallback, AfterEachCallback, P
             annotation.links(),
             "image",
             annotation.image()),
-        List.of(annotation.set()),
+        Map.of("set", List.of(annotation.set()), "java", List.of(annotation.java())),
         Path.of(""));
   }
 

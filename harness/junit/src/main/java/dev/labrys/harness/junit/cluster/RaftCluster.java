@@ -46,6 +46,9 @@ public @interface RaftCluster {
   /// The container image, or the path of a Dockerfile.
   String image() default "";
 
+  /// Java files with your own workloads, client or faults.
+  String[] java() default {};
+
   /// Faults that require cluster setup, such as `power-loss` or `clock-jump`. All other faults are
   /// always available.
   String[] faults() default {};

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -81,7 +82,8 @@ final class RaftClusterTest {
                 OptionalInt.of(4),
                 Settings.of("reads=local"),
                 new LinkPlan.Kernel(),
-                "etcd:3"));
+                "etcd:3",
+                List.of()));
   }
 
   @RaftCluster(

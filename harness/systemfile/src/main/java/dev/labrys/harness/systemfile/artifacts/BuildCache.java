@@ -1,5 +1,9 @@
 package dev.labrys.harness.systemfile.artifacts;
 
+import java.io.Closeable;
+import java.io.File;
+import dev.labrys.cluster.host.TemporaryFolders;
+import dev.labrys.cluster.host.UserCache;
 import dev.labrys.cluster.host.FileTrees;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -30,6 +34,18 @@ public record BuildCache(Path root) {
   @FunctionalInterface
   public interface Task {
     void run(Path folder) throws IOException;
+  }
+
+  /// Returns the cache of this user, or a temporary one if that is not writable.
+  public static BuildCache ofUser() throws IOException {
+    File folder = UserCache.folder().toFile();
+    if (folder.mkdirs() || folder.canWrite()) {
+      return new BuildCache(folder.toPath());
+    }
+    // A container may have no writable home.
+    Path temporary = new TemporaryFolders().create("build");
+    Closeable _ = TemporaryFolders.deleteLater(temporary);
+    return new BuildCache(temporary);
   }
 
   /// Returns the folder for a key, which `task` fills unless it has succeeded before. The folder

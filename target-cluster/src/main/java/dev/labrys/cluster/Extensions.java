@@ -1,0 +1,59 @@
+package dev.labrys.cluster;
+
+import dev.labrys.cluster.config.InvalidInputException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// What a user's Java code adds to a real cluster.
+///
+/// @param client replaces the system's own client
+public record Extensions(Optional<ClientFactory> client, List<NodeFault> faults) {
+  public static final Extensions NONE = new Extensions(Optional.empty(), List.of());
+
+  public Extensions {
+    faults = List.copyOf(faults);
+  }
+
+  /// Returns the faults as commands of a runbook.
+  ///
+  /// @throws InvalidInputException if the name or an effect of one is invalid
+  public List<Runbook.Command> commands() {
+    return faults.stream().map(Extensions::command).toList();
+  }
+
+  private static Runbook.Command command(NodeFault fault) {
+    if (!Runbook.Declaration.EFFECTS.containsAll(fault.effects())) {
+      throw new InvalidInputException(
+          "the fault %s may declare only these effects: %s"
+              .formatted(fault.name(), Runbook.Declaration.EFFECTS));
+    }
+    return new Runbook.Command(
+        new Runbook.Declaration(fault.name(), fault.effects(), Optional.empty()),
+        node -> fault.inject(new Target(node)),
+        Optional.of(node -> fault.heal(new Target(node))));
+  }
+
+  private record Target(Runbook.Node node) implements NodeFault.Target {
+    @Override
+    public NodeId id() {
+      return node.id();
+    }
+
+    @Override
+    public Address address(String port) {
+      return node.address(port);
+    }
+
+    @Override
+    public void run(String... command) throws IOException {
+      node.run(
+          setup ->
+              Stream.of(command)
+                  .map(word -> word.replace("{data}", setup.data().toString()))
+                  .toList(),
+          Runbook.DEFAULT_TIMEOUT);
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package dev.labrys.workload;
+
+import dev.labrys.checker.run.review.Check;
+import dev.labrys.checker.run.review.Linearizable;
+import dev.labrys.cluster.Action;
+import dev.labrys.cluster.Operations;
+import dev.labrys.history.Value;
+import dev.labrys.history.record.Setup;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The load of one run: a workload with its options, or a mixture of several.
+///
+/// @param parts the workloads, each with its own model
+/// @param load the endless actions of the clients
+public record WorkloadPlan(String name, String summary, List<Workload> parts, Generator load) {
+  public WorkloadPlan {
+    parts = List.copyOf(parts);
+  }
+
+  public static WorkloadPlan of(Workload workload, WorkloadOptions options) {
+    return new WorkloadPlan(
+        workload.name(), workload.summary(), List.of(workload), workload.generator(options));
+  }
+
+  /// Returns the models of its actions.
+  public List<String> models() {
+    return parts.stream().map(Workload::model).toList();
+  }
+
+  public boolean hasSeveralModels() {
+    return parts.size() > 1;
+  }
+
+  /// Returns the check of each model.
+  public Map<String, Check> checks() {
+    return parts.stream().collect(Collectors.toMap(Workload::model, Workload::check));
+  }
+
+  /// Returns the checks as the record of a run names them.
+  public List<Setup.ModelCheck> recordedChecks() {
+    return parts.stream()
+        .map(part ->
+            new Setup.ModelCheck(
+                part.model(),
+                part.check() instanceof Linearizable linearizable
+                    ? linearizable.checker()
+                    : Setup.ModelCheck.GUARANTEES))
+        .toList();
+  }
+
+  /// Returns the emulation of each model that a system with these operations does not offer itself.
+  public Map<String, Emulation> emulations(Operations operations) {
+    Map<String, Emulation> emulations = new HashMap<>();
+    parts.stream()
+        .filter(part -> !operations.supports(part.model()))
+        .forEach(part -> part.emulation().ifPresent(each -> emulations.put(part.model(), each)));
+    return emulations;
+  }
+
+  /// See [Workload#nextFinalRead].
+  public Optional<Action> nextFinalRead(Action read, Value output) {
+    return parts.stream()
+        .filter(part -> part.model().equals(read.model()))
+        .findFirst()
+        .flatMap(part -> part.nextFinalRead(read, output));
+  }
+
+  /// Returns this plan without the actions that affect the data of a cluster's other users.
+  public WorkloadPlan confined() {
+    return new WorkloadPlan(
+        name,
+        summary,
+        parts,
+        load.only(action -> parts.stream().noneMatch(part -> part.affectsOthers(action))));
+  }
+}

@@ -1,0 +1,5 @@
+/// The workload for etcd's leases.
+@NullMarked
+package dev.labrys.workload.lease;
+
+import org.jspecify.annotations.NullMarked;
