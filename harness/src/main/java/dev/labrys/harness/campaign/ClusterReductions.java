@@ -2,8 +2,8 @@ package dev.labrys.harness.campaign;
 
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Plan;
 import java.util.List;

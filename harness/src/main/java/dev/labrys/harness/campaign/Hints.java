@@ -6,6 +6,7 @@ import dev.labrys.harness.campaign.Spectrum.Block;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.systemfile.BuildMode;
 import dev.labrys.harness.systemfile.Fixes;
@@ -62,7 +63,7 @@ public final class Hints implements AutoCloseable {
   }
 
   /// Returns whether the nodes of a cluster can be built to report the code that they run.
-  public static boolean supports(Experiment.ClusterPlan cluster) {
+  public static boolean supports(ClusterPlan cluster) {
     return cluster.deployment().has(Guarantee.REPEATABLE) && cluster.tested().isGoAdapter();
   }
 

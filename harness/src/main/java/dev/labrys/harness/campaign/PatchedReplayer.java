@@ -6,6 +6,7 @@ import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.ProbeLog;
 import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.systemfile.Fixes;
 import dev.labrys.simulator.api.SimulatedSystem;
@@ -30,11 +31,11 @@ final class PatchedReplayer implements Triage.Replayer {
 
   @Override
   public Optional<Triage.ProbedRun> replay(Experiment experiment, Fixes fixes) {
-    Experiment.ClusterPlan cluster = experiment.cluster();
+    ClusterPlan cluster = experiment.cluster();
     if (!cluster.tested().isPatchable()) {
       return Optional.empty();
     }
-    Experiment.ClusterPlan patched =
+    ClusterPlan patched =
         cluster.with(
             cluster.nodes(),
             cluster
@@ -46,7 +47,7 @@ final class PatchedReplayer implements Triage.Replayer {
   }
 
   /// Returns the bugs whose patches don't apply; empty if the build has failed.
-  private synchronized Optional<List<String>> build(Experiment.ClusterPlan patched) {
+  private synchronized Optional<List<String>> build(ClusterPlan patched) {
     if (hasBuildFailed) {
       return Optional.empty();
     }

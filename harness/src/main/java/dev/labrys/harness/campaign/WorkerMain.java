@@ -4,6 +4,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.experiment.spec.JsonFiles;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkerMain implements Observer {
   private final Map<String, String> builds = new HashMap<>();
   private final Drivers drivers = new Drivers(Workspace.loading(builds));
-  private final Map<String, Experiment.ClusterPlan> clusters = new HashMap<>();
+  private final Map<String, ClusterPlan> clusters = new HashMap<>();
   private final Set<String> probes = new HashSet<>();
   private @Nullable RunExecutor executor;
 
@@ -54,12 +55,10 @@ final class WorkerMain implements Observer {
   private Experiment parse(ExperimentFile file) throws IOException {
     ExperimentFile.Cluster cluster = file.cluster();
     Settings settings = Settings.parse(cluster.settings());
-    Experiment.ClusterPlan first =
+    ClusterPlan first =
         clusters.computeIfAbsent(
             cluster.system(),
-            system ->
-                new Experiment.ClusterPlan(
-                    system, cluster.deployment(), cluster.nodes(), settings));
+            system -> new ClusterPlan(system, cluster.deployment(), cluster.nodes(), settings));
     return file.experiment(
         Worker.SOURCE, first.with(cluster.nodes(), settings).withJava(cluster.java()));
   }

@@ -10,7 +10,7 @@ import dev.labrys.cluster.container.ComposeProject;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.machine.KernelLinks;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.LinkPlan;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.systemfile.Workspace;

@@ -12,7 +12,7 @@ import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.container.ImageBuild;
 import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.NodeProvision;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.systemfile.Workspace;
 import dev.labrys.history.Seed;

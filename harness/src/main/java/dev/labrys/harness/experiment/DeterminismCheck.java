@@ -2,6 +2,7 @@ package dev.labrys.harness.experiment;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Conclusion;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.history.Operation;
 import dev.labrys.sdk.node.Output;
@@ -49,7 +50,7 @@ public final class DeterminismCheck {
   public static Optional<Experiment> perform(
       SimulationDriver driver, Consumer<String> progress, Consumer<SystemCheck.Result> results)
       throws IOException {
-    Experiment.ClusterPlan cluster = driver.plan();
+    ClusterPlan cluster = driver.plan();
     for (int seed = 1; seed <= SEEDS; seed++) {
       progress.accept(
           "%scomparing three runs of seed %d of %d"

@@ -1,6 +1,6 @@
 package dev.labrys.harness.experiment;
 
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.systemfile.BuildMode;
 import dev.labrys.harness.systemfile.Workspace;
 import java.util.Map;

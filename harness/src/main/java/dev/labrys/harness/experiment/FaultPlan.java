@@ -6,6 +6,7 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.nemesis.AvailabilityPlan;
 import dev.labrys.nemesis.Fault;
@@ -170,7 +171,7 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
     }
   }
 
-  private static void requireCommands(Plan plan, Experiment.ClusterPlan cluster) {
+  private static void requireCommands(Plan plan, ClusterPlan cluster) {
     plan.faults().stream()
         .flatMap(fault -> fault.find(FaultOption.NAME).stream())
         .forEach(name -> {

@@ -7,7 +7,7 @@ import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.cluster.process.ProcessCapabilities;
 import dev.labrys.cluster.process.ProcessCluster;
 import dev.labrys.cluster.process.ProcessOptions;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.LinkPlan;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.systemfile.Workspace;

@@ -3,6 +3,7 @@ package dev.labrys.harness.experiment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.SourcePaths;
 import dev.labrys.history.record.Entry;
@@ -60,7 +61,7 @@ public final class RunContext {
 
   /// Returns what the checks must know about this run.
   Setup setup() {
-    Experiment.ClusterPlan cluster = experiment.cluster();
+    ClusterPlan cluster = experiment.cluster();
     return new Setup(
         cluster.nodeNames().stream().map(NodeId::name).toList(),
         workload.recordedChecks(),

@@ -7,7 +7,7 @@ import dev.labrys.cluster.Links;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.container.ToxiproxyContainer;
 import dev.labrys.cluster.machine.KernelLinks;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.LinkPlan;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.links.LinkProxies;

@@ -14,7 +14,7 @@ import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.cluster.running.Pods;
 import dev.labrys.cluster.running.RunningCluster;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.systemfile.Workspace;
 import dev.labrys.history.Seed;

@@ -1,8 +1,8 @@
 package dev.labrys.harness.experiment;
 
 import dev.labrys.cluster.Capabilities;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.harness.systemfile.Workspace;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.simulator.SimCluster;

@@ -14,7 +14,7 @@ import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.running.RunningCluster;
 import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.cluster.watch.NodeLog;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunRecorder;
@@ -62,11 +62,7 @@ public final class StartedCluster implements AutoCloseable {
 
   /// Opens the links of `plan`, and starts its nodes.
   static StartedCluster start(
-      Experiment.ClusterPlan plan,
-      Seed seed,
-      Program program,
-      Optional<String> image,
-      Starter nodes)
+      ClusterPlan plan, Seed seed, Program program, Optional<String> image, Starter nodes)
       throws IOException {
     RunLinks links = RunLinks.open(plan.links(), plan.tested().framing(), seed);
     try {

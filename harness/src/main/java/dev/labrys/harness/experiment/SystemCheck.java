@@ -11,7 +11,7 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
@@ -80,8 +80,7 @@ public final class SystemCheck {
   /// A request that writes a key's number as its value, and the reply.
   private record Request(String function, long key, NodeId node, Reply reply) {}
 
-  private SystemCheck(
-      StartedCluster started, Experiment.ClusterPlan plan, Consumer<Result> listener) {
+  private SystemCheck(StartedCluster started, ClusterPlan plan, Consumer<Result> listener) {
     this.started = started;
     this.cluster = started.cluster();
     this.electionTimeoutNanos = plan.electionTimeout().toNanos();
@@ -96,7 +95,7 @@ public final class SystemCheck {
   /// @param listener receives each result as soon as it is available
   /// @throws IOException if a node fails to start; the message includes the end of its log
   public static void perform(
-      Experiment.ClusterPlan plan,
+      ClusterPlan plan,
       RunFolder folder,
       RealDriver driver,
       Consumer<String> progress,

@@ -13,7 +13,7 @@ import dev.labrys.cluster.RealTimeline;
 import dev.labrys.cluster.container.ComposeCluster;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.SupportedWorkloads;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
@@ -48,7 +48,7 @@ final class WipeCheck {
 
   private final StartedCluster started;
   private final Cluster cluster;
-  private final Experiment.ClusterPlan plan;
+  private final ClusterPlan plan;
 
   /// A final read, and the route to the node that receives it.
   private record Read(Action action, NodeId node, boolean isLocal) {
@@ -62,7 +62,7 @@ final class WipeCheck {
     }
   }
 
-  WipeCheck(StartedCluster started, Experiment.ClusterPlan plan) {
+  WipeCheck(StartedCluster started, ClusterPlan plan) {
     this.started = started;
     this.cluster = started.cluster();
     this.plan = plan;

@@ -4,7 +4,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.harness.campaign.RunExecutor;
 import dev.labrys.harness.experiment.Drivers;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.SourcePaths;
 import dev.labrys.harness.scenario.Swarm;
 import dev.labrys.history.record.node.Situation;

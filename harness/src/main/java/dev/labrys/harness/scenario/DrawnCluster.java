@@ -12,7 +12,7 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.Runbook;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;

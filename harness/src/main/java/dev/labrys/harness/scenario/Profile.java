@@ -3,7 +3,7 @@ package dev.labrys.harness.scenario;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Tuning;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.labrys.harness.suite;
 
 import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.campaign.Goal;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.harness.experiment.spec.ExperimentBuilder;
 import dev.labrys.harness.results.Part;
 import dev.labrys.harness.systemfile.Control;

@@ -3,7 +3,7 @@ package dev.labrys.harness.suite;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.harness.campaign.Deadline;
 import dev.labrys.harness.campaign.Goal;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.results.Nights;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -7,7 +7,7 @@ import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.harness.campaign.Triage;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.experiment.spec.KnownFindings;
 import dev.labrys.harness.systemfile.BugFolder;
@@ -86,12 +86,12 @@ record BugCase(
     return symptoms.isEmpty();
   }
 
-  Experiment.ClusterPlan cluster() {
-    return new Experiment.ClusterPlan(system, Deployment.SIMULATION, 3, settings);
+  ClusterPlan cluster() {
+    return new ClusterPlan(system, Deployment.SIMULATION, 3, settings);
   }
 
   /// Returns the cluster whose runs this case can share with others.
-  Experiment.ClusterPlan sharedCluster() {
+  ClusterPlan sharedCluster() {
     return hasProbe() ? cluster().with(3, settings.with(Fixes.SETTING, Fixes.WATCHED)) : cluster();
   }
 

@@ -4,6 +4,7 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.campaign.Triage;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.KnownFindings;
 import dev.labrys.harness.scenario.Swarm;
@@ -92,7 +93,7 @@ final class BugHunt implements Observer {
     return List.copyOf(results.values());
   }
 
-  private Swarm swarm(Experiment.ClusterPlan cluster) throws IOException {
+  private Swarm swarm(ClusterPlan cluster) throws IOException {
     return Swarm.of(cluster, OptionalInt.empty(), KnownFindings.NONE, drivers);
   }
 

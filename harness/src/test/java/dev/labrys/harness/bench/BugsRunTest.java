@@ -8,7 +8,7 @@ import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.SimulatedRun;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.experiment.spec.KnownFindings;
 import dev.labrys.harness.scenario.Scenarios;
@@ -127,8 +127,8 @@ final class BugsRunTest {
 
   private static List<Long> stepsOfFewVoters(String fixes, Set<String> probes, Drivers drivers)
       throws IOException {
-    Experiment.ClusterPlan cluster =
-        new Experiment.ClusterPlan(
+    ClusterPlan cluster =
+        new ClusterPlan(
             "etcd-raft", Deployment.SIMULATION, 3, Settings.NONE.with(Fixes.SETTING, fixes));
     Swarm swarm = Swarm.of(cluster, OptionalInt.empty(), KnownFindings.NONE, drivers);
     List<Long> steps = new ArrayList<>();

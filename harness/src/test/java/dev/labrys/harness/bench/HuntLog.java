@@ -1,6 +1,6 @@
 package dev.labrys.harness.bench;
 
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.JsonFiles;
 import dev.labrys.raft.mutant.Mutant;
 import java.io.IOException;
@@ -53,7 +53,7 @@ final class HuntLog {
     return output;
   }
 
-  Key key(Experiment.ClusterPlan cluster, Mutant mutant, Duration limit, long seed) {
+  Key key(ClusterPlan cluster, Mutant mutant, Duration limit, long seed) {
     return new Key(
         commit,
         cluster.system(),

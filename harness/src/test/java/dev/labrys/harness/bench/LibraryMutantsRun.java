@@ -5,7 +5,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.RunResult;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.KnownFindings;
 import dev.labrys.harness.scenario.Swarm;
 import dev.labrys.history.Seed;
@@ -101,8 +101,8 @@ final class LibraryMutantsRun implements Callable<Integer> {
   }
 
   private BugResult hunt(Path file, String id, Drivers drivers) throws IOException {
-    Experiment.ClusterPlan cluster =
-        new Experiment.ClusterPlan(
+    ClusterPlan cluster =
+        new ClusterPlan(
             file.toString(), Deployment.SIMULATION, 3, Settings.NONE.with("mutant", id));
     Swarm swarm = Swarm.of(cluster, OptionalInt.empty(), KnownFindings.NONE, drivers);
     Iterator<Swarm.Slot> slots = swarm.slots(new Seed(1)).iterator();

@@ -10,7 +10,7 @@ import dev.labrys.harness.campaign.PlannedRun;
 import dev.labrys.harness.campaign.RunExecutor;
 import dev.labrys.harness.campaign.Tally;
 import dev.labrys.harness.experiment.Samples;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.scenario.Swarm;
 import dev.labrys.history.Seed;
 import dev.labrys.raft.mutant.Mutant;

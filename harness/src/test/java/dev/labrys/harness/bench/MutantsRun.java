@@ -4,7 +4,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.cli.terminal.DeploymentArgument;
 import dev.labrys.harness.cli.terminal.DurationArgument;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.raft.mutant.Mutant;
 import java.io.IOException;

@@ -13,6 +13,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.HuntContext;
 import dev.labrys.harness.experiment.spec.KnownFinding;
@@ -50,9 +51,8 @@ final class CampaignTest {
   @TempDir private Path folder;
 
   private static Swarm swarm(String... options) throws IOException {
-    Experiment.ClusterPlan cluster =
-        new Experiment.ClusterPlan(
-            SystemUnderTest.DEFAULT, Deployment.SIMULATION, 5, Settings.of(options));
+    ClusterPlan cluster =
+        new ClusterPlan(SystemUnderTest.DEFAULT, Deployment.SIMULATION, 5, Settings.of(options));
     return new Swarm(cluster, OptionalInt.empty(), Samples.DRIVERS.of(cluster).capabilities());
   }
 

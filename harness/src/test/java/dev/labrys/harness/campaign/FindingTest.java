@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunRecorder;
@@ -48,8 +49,7 @@ final class FindingTest {
             new Violation("reads", Violation.Kind.STALE_READ, List.of("n1"), violationNanos, ""),
             new RunId(1, "mixed", false),
             Experiment.builder(
-                    new Experiment.ClusterPlan(
-                        "labrys-raft", Deployment.SIMULATION, 1, Settings.NONE))
+                    new ClusterPlan("labrys-raft", Deployment.SIMULATION, 1, Settings.NONE))
                 .build(),
             recorder.events(),
             new Triage(List.of(), (_, _) -> Optional.empty()));

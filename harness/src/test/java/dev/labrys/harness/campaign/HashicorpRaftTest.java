@@ -7,6 +7,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.scenario.Scenarios;
@@ -33,9 +34,8 @@ final class HashicorpRaftTest {
             "pre-vote=true",
             "snapshot-threshold=4",
             "trailing-logs=10240");
-    Experiment.ClusterPlan cluster =
-        new Experiment.ClusterPlan(
-            "hashicorp-raft", Deployment.SIMULATION, 3, Settings.parse(settings));
+    ClusterPlan cluster =
+        new ClusterPlan("hashicorp-raft", Deployment.SIMULATION, 3, Settings.parse(settings));
     Experiment experiment =
         new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities())
             .draw(Scenarios.named("mixed"), 1).toBuilder().workload("register").build();

@@ -13,6 +13,7 @@ import dev.labrys.harness.experiment.RunReporter;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.hunt.Hunt;
@@ -46,8 +47,7 @@ final class LabTest {
 
   @TempDir private Path tree;
 
-  private Experiment.ClusterPlan cluster(UnaryOperator<String> edit, String... settings)
-      throws IOException {
+  private ClusterPlan cluster(UnaryOperator<String> edit, String... settings) throws IOException {
     for (String name : List.of("raft/raft.go", "raft/persister.go", "labrpc/labrpc.go")) {
       try (InputStream source = LabTest.class.getResourceAsStream("/lab/" + name)) {
         Files.createDirectories(tree.resolve(name).getParent());
@@ -56,15 +56,14 @@ final class LabTest {
             edit.apply(new String(source.readAllBytes(), StandardCharsets.UTF_8)));
       }
     }
-    return new Experiment.ClusterPlan(
-        tree.toString(), Deployment.SIMULATION, 3, Settings.of(settings));
+    return new ClusterPlan(tree.toString(), Deployment.SIMULATION, 3, Settings.of(settings));
   }
 
-  private static Experiment draw(Experiment.ClusterPlan cluster) throws IOException {
+  private static Experiment draw(ClusterPlan cluster) throws IOException {
     return draw(cluster, 1);
   }
 
-  private static Experiment draw(Experiment.ClusterPlan cluster, long seed) throws IOException {
+  private static Experiment draw(ClusterPlan cluster, long seed) throws IOException {
     return new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities())
         .draw(Scenarios.named("mixed"), seed);
   }
@@ -99,7 +98,7 @@ final class LabTest {
     "busy-loop, No Busy Loop"
   })
   void plantedBugIsReportedWithItsLine(String bug, String property) throws IOException {
-    Experiment.ClusterPlan cluster =
+    ClusterPlan cluster =
         cluster(source -> source.replace("\"none\"", "\"" + bug + "\""), "busy-loops=report");
     long line =
         1
@@ -121,7 +120,7 @@ final class LabTest {
 
   @Test
   void storyShowsTheStepAtWhichTheLogsDiverged(@TempDir Path runs) throws Exception {
-    Experiment.ClusterPlan cluster =
+    ClusterPlan cluster =
         cluster(
             source -> source.replace(" || r.Log[args.PrevLogIndex].Term != args.PrevLogTerm", ""));
     Experiment _ = draw(cluster);
@@ -155,7 +154,7 @@ final class LabTest {
 
   @Test
   void compileErrorNamesTheOriginalFile() throws IOException {
-    Experiment.ClusterPlan cluster = cluster(source -> source.replace("r.lead()", "r.leed()"));
+    ClusterPlan cluster = cluster(source -> source.replace("r.lead()", "r.leed()"));
 
     assertThatThrownBy(() -> SimulatedRun.inMemory(draw(cluster), Samples.DRIVERS))
         .hasMessageContaining(tree.toRealPath().resolve("raft/raft.go") + ":");
@@ -165,14 +164,14 @@ final class LabTest {
   void raftWithoutPersistenceIsCrashedOnlyOnRequest() throws IOException {
     UnaryOperator<String> edit =
         source -> source.replace("r.persister.SaveRaftState", "// r.persister.SaveRaftState");
-    Experiment.ClusterPlan detected = cluster(edit);
+    ClusterPlan detected = cluster(edit);
 
     assertThat(detected.notTolerated()).contains(Hazard.KILL, Hazard.POWER_LOSS);
     assertThat(detected.exclusions().getFirst()).contains("persistence (3C)");
     assertThat(cluster(edit, "through=3C").notTolerated()).doesNotContain(Hazard.KILL);
   }
 
-  private Experiment.ClusterPlan withBug(String bug) throws IOException {
+  private ClusterPlan withBug(String bug) throws IOException {
     return cluster(source -> source.replace("\"none\"", "\"" + bug + "\""));
   }
 

@@ -9,6 +9,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.scenario.Scenarios;
 import dev.labrys.harness.scenario.Swarm;
@@ -26,8 +27,7 @@ final class LibraftTest {
   private static final int MAX_RUNS = 200;
 
   private static Swarm swarm() throws IOException {
-    Experiment.ClusterPlan cluster =
-        new Experiment.ClusterPlan("libraft", Deployment.SIMULATION, 3, Settings.NONE);
+    ClusterPlan cluster = new ClusterPlan("libraft", Deployment.SIMULATION, 3, Settings.NONE);
     return new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities());
   }
 

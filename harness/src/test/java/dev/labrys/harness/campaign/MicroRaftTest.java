@@ -9,6 +9,7 @@ import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.scenario.Scenarios;
 import dev.labrys.harness.scenario.Swarm;
@@ -24,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("night-systems")
 final class MicroRaftTest {
   private static Experiment draw(long seed, String reads) throws IOException {
-    Experiment.ClusterPlan cluster =
-        new Experiment.ClusterPlan(
+    ClusterPlan cluster =
+        new ClusterPlan(
             "microraft", Deployment.SIMULATION, 3, Settings.of("library=0.9", "reads=" + reads));
     return new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities())
         .draw(Scenarios.named("mixed"), seed);

@@ -12,6 +12,7 @@ import dev.labrys.cluster.host.Await;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.HuntContext;
 import dev.labrys.harness.experiment.spec.KnownFinding;
@@ -40,7 +41,7 @@ final class ShrinkerTest {
     return new Experiment(
         "stale",
         1,
-        new Experiment.ClusterPlan("labrys-raft", deployment, 3, Settings.of("reads=local")),
+        new ClusterPlan("labrys-raft", deployment, 3, Settings.of("reads=local")),
         new Experiment.Load(
             "register:keys=1", 6, 100, TIME, Duration.ofMillis(500), Client.Routing.OWN_NODE),
         new Experiment.NemesisPlan(

@@ -6,6 +6,7 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.experiment.ProbeLog;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.systemfile.BugFolder;
 import dev.labrys.history.record.Guarantee;
@@ -29,8 +30,7 @@ final class TriageTest {
   private static final long SECOND = 1_000_000_000L;
   private static final Violation READ = violation(Violation.Kind.STALE_READ, 10);
   private static final Experiment RUN =
-      Experiment.builder(
-              new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.NONE))
+      Experiment.builder(new ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.NONE))
           .build();
   private static final RunEvents EVENTS =
       RunRecorder.inMemory(

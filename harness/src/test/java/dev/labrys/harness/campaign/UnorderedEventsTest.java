@@ -7,6 +7,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.scenario.Scenarios;
 import dev.labrys.harness.scenario.Swarm;
@@ -111,8 +112,8 @@ final class UnorderedEventsTest {
   }
 
   private static Stream<String> violations(int runs, String... settings) throws IOException {
-    Experiment.ClusterPlan cluster =
-        new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.of(settings));
+    ClusterPlan cluster =
+        new ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.of(settings));
     Swarm three = new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities());
     Swarm five = new Swarm(cluster, OptionalInt.of(5), Samples.DRIVERS.of(cluster).capabilities());
     return LongStream.range(0, runs)

@@ -6,6 +6,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.KnownFindings;
 import dev.labrys.harness.scenario.Scenarios;
@@ -31,8 +32,7 @@ final class WorkerTest {
   @AutoClose private final Worker worker = new Worker(Samples.DRIVERS, warnings::add);
 
   private static Experiment run(String system, long seed, String... settings) throws IOException {
-    Experiment.ClusterPlan cluster =
-        new Experiment.ClusterPlan(system, Deployment.SIMULATION, 3, Settings.of(settings));
+    ClusterPlan cluster = new ClusterPlan(system, Deployment.SIMULATION, 3, Settings.of(settings));
     return Swarm.of(cluster, OptionalInt.of(3), KnownFindings.NONE, Samples.DRIVERS)
         .draw(Scenarios.named("isolated-leader"), seed);
   }

@@ -12,7 +12,7 @@ import dev.labrys.cluster.credentials.Tls;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.experiment.Samples;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -181,9 +181,7 @@ final class SecuredClusterTest {
   void expiredTokenIsRenewed() throws Exception {
     ClusterFile file = ClusterFile.read(Path.of(wholeCluster("")));
     Program program =
-        Samples.DRIVERS
-            .running(Experiment.ClusterPlan.of(file, Settings.NONE))
-            .program("labrys/token/");
+        Samples.DRIVERS.running(ClusterPlan.of(file, Settings.NONE)).program("labrys/token/");
     Address node = STARTED.getFirst().client(2);
     Path log = secrets.resolve("n3.log");
 

@@ -7,7 +7,7 @@ import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.harness.experiment.Samples;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.suite.Suite;
 import dev.labrys.harness.systemfile.Systems;
@@ -76,7 +76,7 @@ final class YamlExamplesTest {
       ClusterFile cluster = ClusterFile.parse(file, complete(text, fields, CLUSTER));
       Samples.DRIVERS
           .of(
-              Experiment.ClusterPlan.of(
+              ClusterPlan.of(
                   cluster.kubernetes().isPresent() ? cluster.withReplicas(3) : cluster,
                   Settings.NONE))
           .check();

@@ -6,6 +6,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.RunReport;
@@ -40,7 +41,7 @@ final class EtcdRunTest {
     return new Experiment(
         "register",
         7,
-        new Experiment.ClusterPlan("etcd", deployment, 3, Settings.of(options)),
+        new ClusterPlan("etcd", deployment, 3, Settings.of(options)),
         new Experiment.Load(
             "register", 6, 200, time, Duration.ofSeconds(2), Client.Routing.OWN_NODE),
         new Experiment.NemesisPlan(Plan.parse(schedule), Duration.ofSeconds(20)));

@@ -7,6 +7,7 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.nemesis.Plan;
 import java.time.Duration;
@@ -56,7 +57,7 @@ final class FaultPlanTest {
     return new Experiment(
         sample.name(),
         sample.seed(),
-        new Experiment.ClusterPlan("maelstrom", Deployment.PROCESSES, 3, Settings.of("bin=node")),
+        new ClusterPlan("maelstrom", Deployment.PROCESSES, 3, Settings.of("bin=node")),
         sample.load(),
         sample.nemesis());
   }

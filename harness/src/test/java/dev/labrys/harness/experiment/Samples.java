@@ -3,6 +3,7 @@ package dev.labrys.harness.experiment;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.nemesis.Plan;
 import java.time.Duration;
@@ -21,9 +22,8 @@ public final class Samples {
         workload, new Experiment.NemesisPlan(selected, Duration.ofSeconds(5)), seed, settings);
   }
 
-  private static Experiment.ClusterPlan cluster(String... settings) {
-    return new Experiment.ClusterPlan(
-        "labrys-raft", Deployment.SIMULATION, 5, Settings.of(settings));
+  private static ClusterPlan cluster(String... settings) {
+    return new ClusterPlan("labrys-raft", Deployment.SIMULATION, 5, Settings.of(settings));
   }
 
   public static Experiment simulated(
@@ -58,7 +58,7 @@ public final class Samples {
     return new Experiment(
         "late",
         5,
-        new Experiment.ClusterPlan("labrys-raft", deployment, nodes, Settings.of(settings)),
+        new ClusterPlan("labrys-raft", deployment, nodes, Settings.of(settings)),
         new Experiment.Load(
             "register",
             3,

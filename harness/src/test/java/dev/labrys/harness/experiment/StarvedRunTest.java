@@ -6,6 +6,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.RunReport;
@@ -79,7 +80,7 @@ final class StarvedRunTest {
     return new Experiment(
         kind + seed,
         seed,
-        new Experiment.ClusterPlan(
+        new ClusterPlan(
             "labrys-raft", Deployment.PROCESSES, seed % 5 == 0 ? 3 : 1, Settings.parse(options)),
         new Experiment.Load(
             "register",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.sdk.node.Event;
@@ -16,8 +17,7 @@ final class StorageObserverTest {
   @Test
   void countsSnapshotsOfNodesThatReportNoLog() {
     Experiment experiment =
-        Experiment.builder(
-                new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.NONE))
+        Experiment.builder(new ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.NONE))
             .build();
     RunRecorder recorder = RunRecorder.inMemory(new RunContext(experiment).setup(), () -> 0);
     StorageObserver observer = new StorageObserver(recorder, Set.of());

@@ -13,6 +13,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.container.ContainerCluster;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.experiment.store.RunFolder;
@@ -193,7 +194,7 @@ final class SystemFileInContainersTest {
         commands: {broken: {run: [bash, -c, 'echo $RELEASE; exit 3']}}
         election-timeout: 1s
         """;
-    Experiment.ClusterPlan plan =
+    ClusterPlan plan =
         plan(system, 1).overriding(Settings.of("upgrade-to=" + folder.resolve("new")));
     RunFolder run = RunFolder.create(folder, "images", Instant.now());
     NodeId node = NodeId.numbered(1);
@@ -261,7 +262,7 @@ final class SystemFileInContainersTest {
         server = socket.create_server((sys.argv[1], int(sys.argv[2])))
         time.sleep(300)
         """);
-    Experiment.ClusterPlan plan = plan(LOCAL_SYSTEM, 1);
+    ClusterPlan plan = plan(LOCAL_SYSTEM, 1);
     Assumptions.assumeTrue(
         Samples.DRIVERS.of(plan).capabilities().has(Capability.LOSE_UNSYNCED_WRITES));
     Experiment experiment =
@@ -284,9 +285,9 @@ final class SystemFileInContainersTest {
     }
   }
 
-  private Experiment.ClusterPlan plan(String system, int nodes) throws IOException {
+  private ClusterPlan plan(String system, int nodes) throws IOException {
     Path file = Files.writeString(folder.resolve("system.yaml"), system);
-    return new Experiment.ClusterPlan(file.toString(), Deployment.CONTAINERS, nodes, Settings.NONE);
+    return new ClusterPlan(file.toString(), Deployment.CONTAINERS, nodes, Settings.NONE);
   }
 
   /// Copies an installed program and its libraries to the directory `root` of an image.
@@ -300,7 +301,7 @@ final class SystemFileInContainersTest {
     assertThat(copy.onExit().join().exitValue()).isZero();
   }
 
-  private static RealDriver driver(Experiment.ClusterPlan plan) {
+  private static RealDriver driver(ClusterPlan plan) {
     return (RealDriver) Samples.DRIVERS.of(plan);
   }
 }

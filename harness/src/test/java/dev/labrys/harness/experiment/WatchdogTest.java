@@ -7,6 +7,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.experiment.store.RunFolder;
@@ -36,7 +37,7 @@ final class WatchdogTest {
       new Experiment(
           "blocked",
           1,
-          new Experiment.ClusterPlan("labrys-raft", Deployment.PROCESSES, 1, Settings.NONE),
+          new ClusterPlan("labrys-raft", Deployment.PROCESSES, 1, Settings.NONE),
           new Experiment.Load("register", 2, 100, Duration.ofHours(1), LONG, Client.Routing.LEADER),
           new Experiment.NemesisPlan(Plan.NONE, LONG));
 

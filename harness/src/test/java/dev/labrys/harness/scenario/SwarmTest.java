@@ -12,8 +12,8 @@ import dev.labrys.cluster.running.ClusterFile;
 import dev.labrys.harness.campaign.RunExecutor;
 import dev.labrys.harness.experiment.Run;
 import dev.labrys.harness.experiment.Samples;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.harness.experiment.spec.KnownFindings;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.Fault;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SwarmTest {
   private static Swarm swarm(String system) {
     return new Swarm(
-        new Experiment.ClusterPlan(system, Deployment.PROCESSES, 3, Settings.NONE),
+        new ClusterPlan(system, Deployment.PROCESSES, 3, Settings.NONE),
         OptionalInt.empty(),
         Capabilities.all().without(Capability.CHANGE_MEMBERS, "not supported"));
   }
@@ -58,8 +58,7 @@ final class SwarmTest {
   }
 
   private static Swarm simulated(List<Scenario> table) throws IOException {
-    Experiment.ClusterPlan cluster =
-        new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.NONE);
+    ClusterPlan cluster = new ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.NONE);
     return new Swarm(
         cluster,
         OptionalInt.empty(),
@@ -251,7 +250,7 @@ final class SwarmTest {
         """;
     ClusterFile file = ClusterFile.parse(Path.of("staging.yaml"), text + fields);
     return new Swarm(
-        Experiment.ClusterPlan.of(file, Settings.NONE),
+        ClusterPlan.of(file, Settings.NONE),
         OptionalInt.empty(),
         file.allowFaults() ? Capabilities.all() : Capabilities.none());
   }
@@ -300,8 +299,7 @@ final class SwarmTest {
 
   @Test
   void simulatedRunsOftenHaveAnAdminOperationDuringTheFailover() throws IOException {
-    Experiment.ClusterPlan cluster =
-        new Experiment.ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.NONE);
+    ClusterPlan cluster = new ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.NONE);
     Swarm swarm = new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities());
 
     assertThat(runs(swarm.only(List.of(Mixed.SCENARIO))))
@@ -332,7 +330,7 @@ final class SwarmTest {
         """
             + fields);
     return new Swarm(
-        new Experiment.ClusterPlan(file.toString(), Deployment.PROCESSES, 3, Settings.of(settings)),
+        new ClusterPlan(file.toString(), Deployment.PROCESSES, 3, Settings.of(settings)),
         OptionalInt.empty(),
         Capabilities.all());
   }
@@ -427,7 +425,7 @@ final class SwarmTest {
   void restrictsAVariedSettingToTheGivenValues() throws IOException {
     Swarm swarm =
         Swarm.of(
-            new Experiment.ClusterPlan(
+            new ClusterPlan(
                 "labrys-raft", Deployment.SIMULATION, 3, Settings.of("batch-entries=2,3")),
             OptionalInt.empty(),
             KnownFindings.NONE,

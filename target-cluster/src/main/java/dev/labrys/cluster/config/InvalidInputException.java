@@ -26,4 +26,11 @@ public final class InvalidInputException extends IllegalArgumentException {
   public static InvalidInputException in(Object location, IllegalArgumentException cause) {
     return new InvalidInputException(location + ": " + cause.getMessage(), cause);
   }
+
+  /// Throws this exception with `message`, unless the condition holds.
+  public static void require(boolean condition, String message) {
+    if (!condition) {
+      throw new InvalidInputException(message);
+    }
+  }
 }

@@ -1,14 +1,14 @@
 package dev.labrys.workload.broker;
 
-import dev.labrys.checker.run.consistency.LostWrites;
-import dev.labrys.workload.Workloads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.run.RunScript;
+import dev.labrys.checker.run.consistency.LostWrites;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.AuditStep;
 import dev.labrys.history.record.Entry;
+import dev.labrys.workload.Workloads;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;

@@ -9,7 +9,7 @@ import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.ProgressLine;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.Listing;
@@ -62,7 +62,7 @@ final class CampaignScreen implements Monitor {
   }
 
   /// Shows the version and each path of the code under test.
-  void showSources(Experiment.ClusterPlan cluster, Drivers drivers) throws IOException {
+  void showSources(ClusterPlan cluster, Drivers drivers) throws IOException {
     drivers
         .of(cluster)
         .version()

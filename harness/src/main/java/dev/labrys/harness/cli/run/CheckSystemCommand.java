@@ -21,6 +21,7 @@ import dev.labrys.harness.experiment.Run;
 import dev.labrys.harness.experiment.RunningDriver;
 import dev.labrys.harness.experiment.SimulationDriver;
 import dev.labrys.harness.experiment.SystemCheck;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.ClusterSelection;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentBuilder;
@@ -118,7 +119,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
       throw CommandFailure.usage(
           system + " describes a running cluster: omit --verify and --simulated");
     }
-    Experiment.ClusterPlan plan =
+    ClusterPlan plan =
         ClusterSelection.parse(Map.of("system", system), Map.of("set", settings), terminal.path(""))
             .plan(
                 tested -> isSimulated ? Deployment.SIMULATION : tested.defaultDeployment(), NODES);
@@ -152,7 +153,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
     return (allPassed ? ExitCode.SUCCESS : ExitCode.VIOLATION).code();
   }
 
-  private int checkOutcomes(Experiment.ClusterPlan plan, RealDriver driver) throws IOException {
+  private int checkOutcomes(ClusterPlan plan, RealDriver driver) throws IOException {
     RunFolder folder = RunFolder.create(terminal.folder(out), "check", Instant.now());
     CountDownLatch done = new CountDownLatch(1);
     terminal.onInterrupt(Thread.currentThread()::interrupt, done);
@@ -191,7 +192,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
   }
 
   /// Returns a run of each workload that has its own requests in the line protocol.
-  private static List<Control> ownWorkloads(Experiment.ClusterPlan plan) {
+  private static List<Control> ownWorkloads(ClusterPlan plan) {
     return plan.hasJavaClient()
         ? List.of()
         : SupportedWorkloads.of(plan).own().stream()
@@ -199,7 +200,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
             .toList();
   }
 
-  private int verify(Experiment.ClusterPlan plan, List<Control> controls) throws IOException {
+  private int verify(ClusterPlan plan, List<Control> controls) throws IOException {
     String name = plan.system();
     Deadline deadline = Deadline.none();
     try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt)) {
@@ -231,8 +232,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
     return (allPassed ? ExitCode.SUCCESS : ExitCode.VIOLATION).code();
   }
 
-  private Tally run(Experiment.ClusterPlan cluster, Control control, Deadline deadline)
-      throws IOException {
+  private Tally run(ClusterPlan cluster, Control control, Deadline deadline) throws IOException {
     ExperimentBuilder builder =
         Cell.Mix.of(control, cluster).on(cluster).name("verify").seed(VERIFY_SEED);
     Experiment experiment =

@@ -4,8 +4,8 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.ClusterSelection;
-import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -96,7 +96,7 @@ final class ClusterArguments {
   /// @param argument the [#SYSTEM], if it was given
   /// @param defaultDeployment the deployment to use if `--deploy` is absent
   /// @throws InvalidInputException if the options are invalid
-  Experiment.ClusterPlan plan(
+  ClusterPlan plan(
       Terminal terminal,
       @Nullable String argument,
       Function<SystemUnderTest, Deployment> defaultDeployment)

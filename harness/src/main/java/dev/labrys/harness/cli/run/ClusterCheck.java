@@ -13,7 +13,7 @@ import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.AccessCheck;
 import dev.labrys.harness.experiment.Drivers;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -44,19 +44,19 @@ public final class ClusterCheck {
   }
 
   /// Reads a cluster file. A bad file is a usage error.
-  public static Experiment.ClusterPlan read(Terminal terminal, String name) throws IOException {
+  public static ClusterPlan read(Terminal terminal, String name) throws IOException {
     if (Files.isDirectory(terminal.path(name))) {
       throw CommandFailure.usage(name + " is a directory; expected a cluster file");
     }
     try {
-      return Experiment.ClusterPlan.of(ClusterFile.read(terminal.path(name)), Settings.NONE);
+      return ClusterPlan.of(ClusterFile.read(terminal.path(name)), Settings.NONE);
     } catch (CharacterCodingException e) {
       throw CommandFailure.usage(name + " is not UTF-8 text");
     }
   }
 
   /// Prints the state of each node, and the faults that can be injected.
-  ExitCode perform(Experiment.ClusterPlan plan) throws IOException {
+  ExitCode perform(ClusterPlan plan) throws IOException {
     drivers.of(plan).check();
     ClusterFile file = plan.running().orElseThrow();
     terminal.say("%s: %s of %s%n".formatted(file.name(), plan.nodesText(), plan.tested().name()));
@@ -77,7 +77,7 @@ public final class ClusterCheck {
   }
 
   /// Prints the result for each node, and returns whether clients can use all of them.
-  private boolean nodes(Pods pods, Experiment.ClusterPlan plan) throws IOException {
+  private boolean nodes(Pods pods, ClusterPlan plan) throws IOException {
     SequencedMap<NodeId, Address> clients = new LinkedHashMap<>();
     pods.file().nodes().forEach((node, host) -> clients.put(node, host.client()));
     Map<NodeId, AccessCheck> checks = AccessCheck.of(drivers.running(plan), clients);

@@ -13,7 +13,7 @@ import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.RealDriver;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.experiment.spec.KnownFindings;
@@ -210,8 +210,7 @@ public final class HuntCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     budget.validate();
-    Experiment.ClusterPlan plan =
-        cluster.plan(terminal, system, SystemUnderTest::fastestDeployment);
+    ClusterPlan plan = cluster.plan(terminal, system, SystemUnderTest::fastestDeployment);
     List<KnownFinding> known = knownOptions.read(terminal);
     if (!plan.tested().isPatchable()
         && known.stream().anyMatch(entry -> entry.finding().equals(KnownFindings.REPORTED))) {
@@ -225,8 +224,7 @@ public final class HuntCommand implements Callable<Integer> {
 
   /// Uses processes if a server can't be simulated here, unless the user has chosen the deployment
   /// and the server is the obstacle.
-  private Swarm swarmWithFallback(Experiment.ClusterPlan plan, List<KnownFinding> known)
-      throws IOException {
+  private Swarm swarmWithFallback(ClusterPlan plan, List<KnownFinding> known) throws IOException {
     try {
       return swarm(plan, known);
     } catch (NotSimulatedException e) {
@@ -242,7 +240,7 @@ public final class HuntCommand implements Callable<Integer> {
     }
   }
 
-  private Experiment.ClusterPlan withCoverage(Experiment.ClusterPlan plan) {
+  private ClusterPlan withCoverage(ClusterPlan plan) {
     if (drivers
         .of(plan.withFirstAlternatives())
         .simulated()
@@ -256,7 +254,7 @@ public final class HuntCommand implements Callable<Integer> {
   }
 
   private int hunt(Swarm swarm, List<KnownFinding> known) throws IOException {
-    Experiment.ClusterPlan plan = swarm.cluster();
+    ClusterPlan plan = swarm.cluster();
     RunExecutor executor =
         new RunExecutor(
                 terminal.folder(out),
@@ -304,13 +302,13 @@ public final class HuntCommand implements Callable<Integer> {
     }
   }
 
-  private boolean isLibrary(Experiment.ClusterPlan plan) throws IOException {
+  private boolean isLibrary(ClusterPlan plan) throws IOException {
     Optional<SimulatedSystem> system = drivers.of(plan).simulated();
     return system.isPresent() && !system.get().features().contains(Feature.PROCESS);
   }
 
   /// Returns the page with the coverage of the library, by its summary.
-  private Map<String, Path> writeCoverage(Experiment.ClusterPlan plan, ResultsFolder folder)
+  private Map<String, Path> writeCoverage(ClusterPlan plan, ResultsFolder folder)
       throws IOException {
     Path directory = folder.path().resolve("coverage");
     try {
@@ -325,7 +323,7 @@ public final class HuntCommand implements Callable<Integer> {
     }
   }
 
-  private Origin origin(Experiment.ClusterPlan plan, List<KnownFinding> known) {
+  private Origin origin(ClusterPlan plan, List<KnownFinding> known) {
     List<String> arguments = new ArrayList<>(Stream.ofNullable(system).toList());
     for (OptionSpec option : command.options()) {
       if (!CONTROL_OPTIONS.contains(option.longestName())) {
@@ -345,7 +343,7 @@ public final class HuntCommand implements Callable<Integer> {
         known);
   }
 
-  private Swarm swarm(Experiment.ClusterPlan plan, List<KnownFinding> known) throws IOException {
+  private Swarm swarm(ClusterPlan plan, List<KnownFinding> known) throws IOException {
     List<Scenario> selected = scenarios.stream().map(Scenarios::named).toList();
     new CampaignScreen(terminal).showSources(plan.withFirstAlternatives(), drivers);
     KnownFindings accepted = new KnownFindings(plan.label(cluster.settings()), known).current();

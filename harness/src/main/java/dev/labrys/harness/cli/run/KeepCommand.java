@@ -13,6 +13,7 @@ import dev.labrys.harness.cli.terminal.LatestRun;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.HuntContext;
 import dev.labrys.harness.experiment.spec.JsonFiles;
@@ -133,7 +134,7 @@ public final class KeepCommand implements Callable<Integer> {
   private Calibration.Result calibrate(
       List<Experiment> candidates, RunResult runResult, Violation violation, RunFolder source)
       throws IOException {
-    Experiment.ClusterPlan cluster = candidates.getFirst().cluster();
+    ClusterPlan cluster = candidates.getFirst().cluster();
     CampaignScreen screen = new CampaignScreen(terminal);
     screen.showSources(cluster, drivers);
     screen.log("measuring how often new seeds show " + violation.title());

@@ -3,6 +3,7 @@ package dev.labrys.harness.cli.run;
 import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.systemfile.SystemUnderTest;
@@ -49,16 +50,16 @@ final class NemesisOptions {
           "The bound within which a healthy majority must make progress; see"
               + " docs/reference/liveness.md. Default: that of the system file, or else the"
               + " longest of "
-              + Experiment.ClusterPlan.MIN_RECOVERY_SECONDS
+              + ClusterPlan.MIN_RECOVERY_SECONDS
               + "s, "
-              + Experiment.ClusterPlan.RECOVERY_ELECTIONS
+              + ClusterPlan.RECOVERY_ELECTIONS
               + " election timeouts and 2.5 client timeouts.")
   private @Nullable Duration recovery;
 
   /// @param cluster the cluster under test
   /// @throws IllegalArgumentException if a file is malformed; the message says where
   /// @throws IOException if a file cannot be read
-  Experiment.NemesisPlan nemesis(Experiment.ClusterPlan cluster, Tuning load, Terminal terminal)
+  Experiment.NemesisPlan nemesis(ClusterPlan cluster, Tuning load, Terminal terminal)
       throws IOException {
     Plan plan = plan(cluster, terminal);
     Optional<FaultKind> rollout = cluster.targetRelease().map(FaultKind::changingTo);
@@ -77,13 +78,13 @@ final class NemesisOptions {
             : List.of(Experiment.Demand.EVERY_FAULT));
   }
 
-  private static String defaultFaults(Experiment.ClusterPlan cluster) {
+  private static String defaultFaults(ClusterPlan cluster) {
     return cluster.running().filter(file -> !file.allowFaults()).isPresent()
         ? NONE
         : "auto:" + cluster.defaultFaults();
   }
 
-  private Plan plan(Experiment.ClusterPlan cluster, Terminal terminal) throws IOException {
+  private Plan plan(ClusterPlan cluster, Terminal terminal) throws IOException {
     if (faults != null && PATH.matcher(faults).lookingAt()) {
       Path path = terminal.path(faults);
       Plan plan =

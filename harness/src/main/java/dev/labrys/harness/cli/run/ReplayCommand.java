@@ -18,6 +18,7 @@ import dev.labrys.harness.experiment.Divergence;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.Run;
 import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.experiment.spec.HuntContext;
@@ -307,7 +308,7 @@ public final class ReplayCommand implements Callable<Integer> {
     }
   }
 
-  private void requireInspectable(Experiment.ClusterPlan cluster) {
+  private void requireInspectable(ClusterPlan cluster) {
     if ((trace || json || debug.isEnabled()) && !cluster.deployment().has(Guarantee.EXACT_RECORD)) {
       throw CommandFailure.usage("--trace, --json and --debug require a simulated run");
     }
@@ -335,7 +336,7 @@ public final class ReplayCommand implements Callable<Integer> {
         run.cluster()
             .settings()
             .filter((name, _) -> !run.huntContext().drawnSettings().contains(name));
-    Experiment.ClusterPlan cluster = run.cluster().with(run.cluster().nodes(), pinned);
+    ClusterPlan cluster = run.cluster().with(run.cluster().nodes(), pinned);
     try (Hints all =
         new Hints(
             drivers,

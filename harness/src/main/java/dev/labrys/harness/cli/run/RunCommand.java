@@ -8,6 +8,7 @@ import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.Run;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentBuilder;
 import dev.labrys.harness.experiment.spec.HuntContext;
@@ -136,13 +137,13 @@ public final class RunCommand implements Callable<Integer> {
         Diagnosis.messageOf(reason) + "\n  use --faults auto:KINDS to skip unsupported faults");
   }
 
-  private Experiment.ClusterPlan plan() throws IOException {
+  private ClusterPlan plan() throws IOException {
     return cluster.plan(terminal, system, SystemUnderTest::defaultDeployment);
   }
 
   private Experiment experiment() throws IOException {
     try {
-      Experiment.ClusterPlan plan = plan();
+      ClusterPlan plan = plan();
       ExperimentBuilder builder = Experiment.builder(plan).seed(output.seed());
       builder.huntContext(
           new HuntContext(List.of(), cluster.chosenNodes().isPresent(), KnownFindings.NONE));

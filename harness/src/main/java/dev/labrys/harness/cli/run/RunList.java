@@ -2,7 +2,7 @@ package dev.labrys.harness.cli.run;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.harness.experiment.Drivers;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.SupportedWorkloads;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.history.record.FaultEffect;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 final class RunList {
   private RunList() {}
 
-  static String text(Experiment.ClusterPlan cluster, Drivers drivers) throws IOException {
+  static String text(ClusterPlan cluster, Drivers drivers) throws IOException {
     drivers.of(cluster).check();
     return String.join(
         "\n",

@@ -4,6 +4,7 @@ import dev.labrys.harness.cli.output.RunText;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Progress;
 import dev.labrys.harness.experiment.Run;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.report.Listing;
 import dev.labrys.harness.report.RunReport;
@@ -41,7 +42,7 @@ final class RunScreen {
 
   /// Executes `run` and shows its progress.
   RunReport watch(Run run) throws IOException {
-    Experiment.ClusterPlan cluster = experiment.cluster();
+    ClusterPlan cluster = experiment.cluster();
     Path folder = run.folder().path();
     String title =
         "%s on %s of %s %s, seed %d"

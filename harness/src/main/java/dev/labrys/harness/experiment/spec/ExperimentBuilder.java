@@ -5,7 +5,6 @@ import dev.labrys.cluster.ClientFactory;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.running.ClusterFile;
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment.Load;
 import dev.labrys.harness.experiment.spec.Experiment.NemesisPlan;
 import dev.labrys.history.Seed;

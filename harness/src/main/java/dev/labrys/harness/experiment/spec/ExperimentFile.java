@@ -58,7 +58,7 @@ public record ExperimentFile(
       String clusterFile,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
           List<JavaCode> java) {
-    private static Cluster of(Experiment.ClusterPlan plan) {
+    private static Cluster of(ClusterPlan plan) {
       return new Cluster(
           plan.tested().reference(),
           plan.tested().name(),
@@ -74,11 +74,11 @@ public record ExperimentFile(
 
     /// Returns whether this describes `other`, apart from the cluster file. A saved one is never
     /// used to access a cluster.
-    public boolean describes(Experiment.ClusterPlan other) {
+    public boolean describes(ClusterPlan other) {
       return deployment == other.deployment() && plan(other.running()).equals(other);
     }
 
-    private Experiment.ClusterPlan plan() {
+    private ClusterPlan plan() {
       return plan(
           clusterPath.isEmpty()
               ? Optional.empty()
@@ -86,8 +86,8 @@ public record ExperimentFile(
                   ClusterFile.parse(Path.of(clusterPath), clusterFile).withReplicas(nodes)));
     }
 
-    private Experiment.ClusterPlan plan(Optional<ClusterFile> running) {
-      return new Experiment.ClusterPlan(
+    private ClusterPlan plan(Optional<ClusterFile> running) {
+      return new ClusterPlan(
               system,
               deployment,
               nodes,
@@ -237,12 +237,11 @@ public record ExperimentFile(
   }
 
   /// Returns the experiment with another cluster.
-  public Experiment experiment(Path file, Experiment.ClusterPlan other)
-      throws MalformedRunException {
+  public Experiment experiment(Path file, ClusterPlan other) throws MalformedRunException {
     return experiment(file, () -> other);
   }
 
-  private Experiment experiment(Path file, Supplier<Experiment.ClusterPlan> plan)
+  private Experiment experiment(Path file, Supplier<ClusterPlan> plan)
       throws MalformedRunException {
     try {
       return Experiment.builder(plan.get())

@@ -144,7 +144,7 @@ public record RegressionTest(
       return plans.stream()
           .map(plan ->
               Experiment.builder(
-                      new Experiment.ClusterPlan(
+                      new ClusterPlan(
                           tested,
                           Deployment.SIMULATION,
                           plan.nodes(),

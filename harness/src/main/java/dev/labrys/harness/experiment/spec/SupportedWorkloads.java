@@ -12,7 +12,7 @@ import java.util.List;
 /// @param all the workloads that exist, including the user's own
 public record SupportedWorkloads(String system, Operations operations, Workloads all) {
   /// Returns the workloads of `cluster`, without building or starting it.
-  public static SupportedWorkloads of(Experiment.ClusterPlan cluster) {
+  public static SupportedWorkloads of(ClusterPlan cluster) {
     return new SupportedWorkloads(
         cluster.system(),
         cluster.operations(),

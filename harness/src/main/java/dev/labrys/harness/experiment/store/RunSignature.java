@@ -2,7 +2,7 @@ package dev.labrys.harness.experiment.store;
 
 import dev.labrys.cluster.host.UserCache;
 import dev.labrys.harness.experiment.spec.AtomicFile;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.experiment.spec.JsonFiles;
 import java.io.IOException;
@@ -43,7 +43,7 @@ public final class RunSignature {
 
   /// Returns whether `run` has a valid signature that covers `cluster`. The caller passes what it
   /// is about to execute, because the files may have changed since it read them.
-  public static boolean covers(RunFolder run, Experiment.ClusterPlan cluster) {
+  public static boolean covers(RunFolder run, ClusterPlan cluster) {
     Path file = run.path().resolve(FILE);
     try {
       List<ExperimentFile> experiments = read(run);

@@ -1,6 +1,6 @@
 package dev.labrys.harness.experiment.store;
 
-import dev.labrys.harness.experiment.spec.Experiment.ClusterPlan;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.LinkPlan;
 import dev.labrys.harness.experiment.spec.SourcePaths;
 import dev.labrys.harness.systemfile.SystemUnderTest;

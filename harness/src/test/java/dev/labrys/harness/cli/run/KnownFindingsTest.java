@@ -11,6 +11,7 @@ import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.SimulatedRun;
 import dev.labrys.harness.experiment.spec.Circumstances;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.HuntContext;
 import dev.labrys.harness.experiment.spec.KnownFinding;
@@ -80,8 +81,8 @@ final class KnownFindingsTest {
 
   @Test
   void runContinuesPastKnownStaleReadAndSaysWhatWasSuspended() throws IOException {
-    Experiment.ClusterPlan cluster =
-        new Experiment.ClusterPlan(
+    ClusterPlan cluster =
+        new ClusterPlan(
             "labrys-raft", Deployment.SIMULATION, 3, Settings.of("mutant=reads-skip-read-index"));
     Experiment plain =
         Experiment.builder(cluster)

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
-import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.experiment.store.RunSignature;
 import dev.labrys.harness.experiment.store.RunStore;
@@ -113,7 +113,7 @@ final class TerminalOutputTest {
   void ownRunIsTrustedUntilItIsMovedOrEdited() throws IOException {
     labrys(STALE);
     RunFolder run = firstRun();
-    Experiment.ClusterPlan cluster = run.readExperiment().cluster();
+    ClusterPlan cluster = run.readExperiment().cluster();
     assertThat(RunSignature.covers(run, cluster)).isTrue();
     assertThat(RunSignature.covers(run, cluster.overriding(Settings.parse(List.of("reads=log")))))
         .isFalse();

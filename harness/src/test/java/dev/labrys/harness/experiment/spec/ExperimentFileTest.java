@@ -24,7 +24,7 @@ final class ExperimentFileTest {
       new Experiment(
           "a \"name\"\n",
           -7,
-          new Experiment.ClusterPlan(
+          new ClusterPlan(
                   "labrys-raft",
                   Deployment.CONTAINERS,
                   3,
@@ -161,8 +161,7 @@ final class ExperimentFileTest {
     Path file = folder.resolve("experiment.json");
     Experiment experiment =
         Experiment.builder(
-                new Experiment.ClusterPlan(
-                    system.toString(), Deployment.PROCESSES, 3, Settings.NONE))
+                new ClusterPlan(system.toString(), Deployment.PROCESSES, 3, Settings.NONE))
             .build();
     Files.delete(system);
 

@@ -62,8 +62,7 @@ final class ProcessRunTest {
     return new Experiment(
         workload,
         7,
-        new Experiment.ClusterPlan("labrys-raft", Deployment.PROCESSES, 3, Settings.of(settings))
-            .with(links),
+        new ClusterPlan("labrys-raft", Deployment.PROCESSES, 3, Settings.of(settings)).with(links),
         new Experiment.Load(workload, 6, 100, time, Duration.ofSeconds(2), Client.Routing.OWN_NODE),
         new Experiment.NemesisPlan(
             Plan.parse(
@@ -190,7 +189,7 @@ final class ProcessRunTest {
         new Experiment(
             other.name(),
             7,
-            new Experiment.ClusterPlan("labrys-raft", deployment, 3, Settings.of("fsync=never")),
+            new ClusterPlan("labrys-raft", deployment, 3, Settings.of("fsync=never")),
             other.load(),
             new Experiment.NemesisPlan(Plan.parse(schedule), Duration.ofSeconds(20)));
     RunFolder made = make(experiment);

@@ -71,8 +71,7 @@ final class SupportedWorkloadsTest {
   }
 
   private static SupportedWorkloads of(String system) {
-    return SupportedWorkloads.of(
-        new Experiment.ClusterPlan(system, Deployment.PROCESSES, 3, Settings.NONE));
+    return SupportedWorkloads.of(new ClusterPlan(system, Deployment.PROCESSES, 3, Settings.NONE));
   }
 
   @Test
@@ -82,15 +81,14 @@ final class SupportedWorkloadsTest {
             folder.resolve("cluster.yaml"),
             "name: x\nsystem: etcd\nnodes:\n  n1: {client: '127.0.0.1:1'}\n");
 
-    assertThat(functions(Experiment.ClusterPlan.of(ClusterFile.read(file), Settings.NONE)))
+    assertThat(functions(ClusterPlan.of(ClusterFile.read(file), Settings.NONE)))
         .containsOnly("read", "update");
-    assertThat(
-            functions(new Experiment.ClusterPlan("etcd", Deployment.PROCESSES, 3, Settings.NONE)))
+    assertThat(functions(new ClusterPlan("etcd", Deployment.PROCESSES, 3, Settings.NONE)))
         .contains("compact");
   }
 
   /// Returns the functions that the workload `revision` uses once it has seen a revision.
-  private static Set<String> functions(Experiment.ClusterPlan cluster) {
+  private static Set<String> functions(ClusterPlan cluster) {
     Generator load =
         Experiment.builder(cluster)
             .workload("revision")

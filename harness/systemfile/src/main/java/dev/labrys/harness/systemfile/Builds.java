@@ -1,11 +1,11 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.harness.systemfile.artifacts.BuildCache;
+import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.harness.systemfile.artifacts.MavenLibraries;
 import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.simulator.api.SimulatedSystem;
@@ -125,9 +125,7 @@ final class Builds implements AutoCloseable {
         };
     return installations
         .get(
-            command,
-            () ->
-                BuildCache.ofUser().computeIfAbsent(program, identify(command), install))
+            command, () -> BuildCache.ofUser().computeIfAbsent(program, identify(command), install))
         .resolve(binary);
   }
 
@@ -333,7 +331,10 @@ final class Builds implements AutoCloseable {
     values.put("java-home", List.of(System.getProperty("java.home")));
     values.put(
         "labrys-classpath",
-        List.of(classPath().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));
+        List.of(
+            JavaCode.runnerClassPath()
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator))));
     system
         .library()
         .ifPresent(library -> values.put(Library.VERSION, List.of(library.version(settings))));

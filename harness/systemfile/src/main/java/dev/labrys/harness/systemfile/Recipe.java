@@ -1,12 +1,12 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.ProgramFactory;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.watch.Readiness;
+import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.simulator.jvm.JvmRuntime;
 import java.nio.file.Path;
 import java.util.Collections;

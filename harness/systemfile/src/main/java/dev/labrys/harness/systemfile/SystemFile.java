@@ -1,6 +1,5 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.cluster.LogPatterns;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.Operations;
@@ -11,6 +10,7 @@ import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.history.record.Milestone;
 import dev.labrys.simulator.api.SimulatedSystem;
 import dev.labrys.simulator.jvm.JavaCommand;

@@ -1,6 +1,5 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.LogPatterns;
@@ -16,6 +15,7 @@ import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.membership.Rejoins;
+import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.history.record.Tolerance;
 import dev.labrys.simulator.api.InProcessFactory;
 import java.time.Duration;

@@ -9,16 +9,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Checks that every ` ```java ` block in the documentation appears verbatim in a test in an
-/// `example` folder. Bug reports are exempt: their programs target a fixed version of another
-/// library, which changes here cannot break.
+/// `example` folder, or in `examples/java`, which tests run. Bug reports are exempt: their programs
+/// target a fixed version of another library, which changes here cannot break.
 final class ExamplesTest {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```java\\n(.*?)^```$");
+  private static final Pattern EXAMPLE =
+      Pattern.compile("(.*/src/test/java/(.*/)?example|examples/java)/[^/]+");
 
   @Test
   void everyExampleIsRun() {
     List<String> tested =
         Checkout.files(".java").stream()
-            .filter(file -> Checkout.name(file).matches(".*/src/test/java/(.*/)?example/[^/]+"))
+            .filter(file -> EXAMPLE.matcher(Checkout.name(file)).matches())
             .map(ExamplesTest::text)
             .toList();
 

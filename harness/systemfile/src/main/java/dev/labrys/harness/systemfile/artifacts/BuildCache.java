@@ -1,10 +1,10 @@
 package dev.labrys.harness.systemfile.artifacts;
 
-import java.io.Closeable;
-import java.io.File;
+import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.host.UserCache;
-import dev.labrys.cluster.host.FileTrees;
+import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;

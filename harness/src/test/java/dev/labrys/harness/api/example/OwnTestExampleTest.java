@@ -1,4 +1,4 @@
-package dev.labrys.harness.api;
+package dev.labrys.harness.api.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +9,7 @@ import dev.labrys.checker.model.Model;
 import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.NodeFault;
+import dev.labrys.harness.api.RaftTest;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.history.Value;
 import dev.labrys.nemesis.Target;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(600)
-final class RaftTestTest {
+final class OwnTestExampleTest {
   @TempDir private Path folder;
 
   /// Counters that can also be doubled, with a model for the linearizability checker.
