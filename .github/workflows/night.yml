@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        area: [random, pages, clusters, systems, languages, release, bugs, suite, soak, kubernetes]
+        area: [random, pages, clusters, systems, languages, release, bugs, suite, dqlite, soak, kubernetes]
         # The Kubernetes tests need cgroup v1, so they run only if this variable names such a runner.
         exclude:
           - area: ${{ !vars.KUBERNETES_RUNNER && 'kubernetes' || '' }}

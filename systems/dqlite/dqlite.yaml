@@ -3,7 +3,6 @@ description: dqlite, SQLite replicated by Raft, as the key/value store of its de
 program: dqlite-demo
 needs:
   dqlite-demo: "install Debian's package go-dqlite"
-build: [sh, "{here}/../_build/gateway/build.sh", "{here}"]
 # The first node bootstraps the cluster. The others join one at a time, because concurrent joins can
 # find the database locked and exit.
 start:
@@ -11,7 +10,13 @@ start:
   - -c
   - "[ -e {data}/info.yaml ] || sleep {number}; [ {number} = 1 ] || join=--join={others}; exec {program} --api={client} --db={peer} --dir={data} --verbose $join"
 member-format: "{dial}"
-gateway: "{build}/gateway -listen={listen} -node={node}"
+http:
+  get:
+    request: GET /{key}
+    replies: {"200 ^Error: sql: no rows in result set$": ok -, "200 ^(?!Error: )": "ok {body}"}
+  # The node retries a put after losing the leader, so every error leaves the outcome unknown, even
+  # "database is locked".
+  put: {request: "PUT /{key}", body: "{value}", replies: {"200 ^(?!Error: )": ok}}
 addresses: ip
 # dqlite sets 3 s in server.c, and adds a random time of up to as much.
 election-timeout: 6s

@@ -45,7 +45,8 @@ start:
   - "{commit-log-count}"
   - "{all}"
 # ZooKeeper uses one port for leader election and another for replication.
-member-format: "server.{number}={id}:{dial-port}:{peer2-port}"
+member-format: "server.{number}={id}:{dial-port}:{election-port}"
+ports: [election]
 addresses: common
 election-timeout: 1200ms
 # Three attempts to join a leader, each with a tick timeout of 1.2 s (syncLimit), a connection timeout

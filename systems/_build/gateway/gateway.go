@@ -74,6 +74,11 @@ func Fail(err error) error {
 	return failure{err}
 }
 
+// NotLeader returns a [Fail] after which the client tries another node.
+func NotLeader(reason string) error {
+	return Fail(fmt.Errorf("not-leader: %s", reason))
+}
+
 // IsFailure reports whether an error comes from [Fail].
 func IsFailure(err error) bool {
 	return errors.As(err, new(failure))

@@ -78,9 +78,9 @@ public record Condition(Kind kind, long count, Optional<Situation> situation) {
       case NOW, HEALED -> true;
       case STEP -> false; // Polling does not show steps.
 
-      case ELECTION -> now.leaderTerm() > before.leaderTerm();
+      case ELECTION -> now.hasElectedSince(before);
       case SETTLED -> now.isSettled();
-      case LEADERLESS -> now.leaderTerm() < 0;
+      case LEADERLESS -> now.leaders().isEmpty();
       case UNCOMMITTED -> now.uncommitted() >= count;
       case SNAPSHOT ->
           now.snapshots().entrySet().stream()

@@ -5,17 +5,22 @@ import dev.labrys.history.record.NodeStatus;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// The externally visible state of a cluster at one point in time.
 ///
+/// @param leaders the nodes that claim to lead
 /// @param leaderTerm the highest term that has a leader, or -1
 /// @param uncommitted the number of uncommitted entries in that leader's log, or -1 if unknown
 /// @param snapshots the last index in each node's snapshot, for the nodes that report it
 /// @param isSettled whether [Condition.Kind#SETTLED] holds
 /// @param operations the number of client operations completed so far
 record Observation(
+    Set<NodeId> leaders,
     long leaderTerm,
     long uncommitted,
     SortedMap<NodeId, Long> snapshots,
@@ -26,9 +31,16 @@ record Observation(
     snapshots = Collections.unmodifiableSortedMap(new TreeMap<>(snapshots));
   }
 
+  /// Returns whether a leader has been elected since `before`.
+  boolean hasElectedSince(Observation before) {
+    return leaderTerm == NodeStatus.NO_TERM
+        ? !before.leaders.containsAll(leaders)
+        : leaderTerm > before.leaderTerm;
+  }
+
   /// Returns a copy with the given number of completed operations.
   Observation withOperations(long completed) {
-    return new Observation(leaderTerm, uncommitted, snapshots, isSettled, completed);
+    return new Observation(leaders, leaderTerm, uncommitted, snapshots, isSettled, completed);
   }
 
   /// Combines the statuses of the nodes that responded.
@@ -51,6 +63,9 @@ record Observation(
       }
     }
     return new Observation(
+        statuses.keySet().stream()
+            .filter(node -> Objects.requireNonNull(statuses.get(node)).isLeader())
+            .collect(Collectors.toUnmodifiableSet()),
         term,
         uncommitted,
         snapshots,

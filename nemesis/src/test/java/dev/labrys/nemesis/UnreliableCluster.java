@@ -126,7 +126,7 @@ final class UnreliableCluster
       }
 
       @Override
-      public void run(Function<NodeSetup, List<String>> command, Duration timeout) {
+      public String run(Function<NodeSetup, List<String>> command, Duration timeout) {
         throw new UnsupportedOperationException();
       }
     };

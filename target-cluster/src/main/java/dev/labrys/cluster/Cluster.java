@@ -79,7 +79,7 @@ public interface Cluster extends Extensible, AutoCloseable {
   /// Returns the leader. If several nodes claim leadership, returns the one with the highest term.
   default Optional<NodeId> leader() {
     Optional<NodeId> leader = Optional.empty();
-    long term = -1;
+    long term = Long.MIN_VALUE;
     for (NodeId node : nodes()) {
       Optional<NodeStatus> status = status(node);
       if (status.isPresent() && status.get().isLeader() && status.get().term() > term) {

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.function.BiFunction;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /// The program that each node of a system runs. What only some programs can do is in the nested
@@ -25,9 +25,8 @@ public interface Program extends Extensible {
   /// The name of the port for peer traffic.
   String PEER_PORT = "peer";
 
-  /// The name of a second peer port, for systems that [need common
-  /// addresses][#needsCommonAddresses].
-  String SECOND_PEER_PORT = "peer2";
+  /// The name of a port that faults do not affect.
+  String ADMIN_PORT = "admin";
 
   /// The name of the client port.
   String CLIENT_PORT = "client";
@@ -35,9 +34,21 @@ public interface Program extends Extensible {
   /// Returns the user-visible name of the system.
   String name();
 
-  /// Returns the names of the ports that a node listens on: [#PEER_PORT], [#CLIENT_PORT], and any
-  /// others.
+  /// Returns the names of the ports that a node listens on, starting with [#PEER_PORT]. Without
+  /// [#CLIENT_PORT], clients use the peer port.
   List<String> ports();
+
+  /// Returns the ports that other nodes connect to.
+  default List<String> peerPorts() {
+    return ports().stream()
+        .filter(port -> !port.equals(CLIENT_PORT) && !port.equals(ADMIN_PORT))
+        .toList();
+  }
+
+  /// Returns the port that clients connect to.
+  default String clientPort() {
+    return ports().contains(CLIENT_PORT) ? CLIENT_PORT : PEER_PORT;
+  }
 
   /// Returns whether all nodes must use the same address to reach a given node, because the address
   /// is its identity or part of the replicated configuration.
@@ -71,11 +82,24 @@ public interface Program extends Extensible {
   }
 
   /// Returns the status that a node reports; empty if the request times out or is not supported.
-  ///
-  /// @param ports resolves a [port name][#ports] to an address
-  default Optional<NodeStatus> status(
-      NodeId node, Function<String, Address> ports, Duration timeout) {
+  default Optional<NodeStatus> status(Runbook.Node node, Duration timeout) {
     return Optional.empty();
+  }
+
+  /// Returns the node that claims to lead the highest term.
+  ///
+  /// @throws IOException if none claims to lead
+  default Runbook.Node leaderAmong(List<Runbook.Node> nodes) throws IOException {
+    TreeMap<Long, Runbook.Node> leaders = new TreeMap<>();
+    for (Runbook.Node node : nodes) {
+      status(node, STATUS_TIMEOUT)
+          .filter(NodeStatus::isLeader)
+          .ifPresent(status -> leaders.put(status.term(), node));
+    }
+    if (leaders.isEmpty()) {
+      throw new IOException("no leader among " + nodes.stream().map(Runbook.Node::id).toList());
+    }
+    return leaders.lastEntry().getValue();
   }
 
   /// Returns a client of this system.
@@ -90,17 +114,12 @@ public interface Program extends Extensible {
     /// Transfers leadership. See [Cluster.Leadership#transfer].
     ///
     /// @param nodes the nodes to send the request to
-    /// @param ports resolves a node and a [port name][#ports] to an address
-    void transfer(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId target)
-        throws IOException;
+    void transfer(List<Runbook.Node> nodes, NodeId target) throws IOException;
 
     /// Changes the membership. See [Cluster.Membership#members].
     ///
     /// @param nodes the nodes to send the request to
-    /// @param ports resolves a node and a [port name][#ports] to an address
-    boolean members(
-        List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, SortedSet<NodeId> members)
-        throws IOException;
+    boolean members(List<Runbook.Node> nodes, SortedSet<NodeId> members) throws IOException;
   }
 
   /// Takes snapshots on request.
@@ -117,8 +136,7 @@ public interface Program extends Extensible {
     /// Makes a node that has [rejoined][#rejoinsEmpty] a voter, unless it is one.
     ///
     /// @throws IOException if it has not caught up yet
-    void promote(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId node)
-        throws IOException;
+    void promote(List<Runbook.Node> nodes, NodeId node) throws IOException;
   }
 
   /// Knows which files hold which state.

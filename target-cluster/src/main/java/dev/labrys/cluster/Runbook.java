@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// What the operators of a system do to its nodes, as its system file declares it.
@@ -46,7 +47,10 @@ public record Runbook(
         .map(node ->
             cluster instanceof Cluster.Operated operated
                 ? operated.access(node)
-                : new RemoteNode(cluster, node))
+                : new RemoteNode(
+                    node,
+                    cluster.nodes(),
+                    cluster.as(Cluster.Addressable.class).address(node, new Party.Clients())))
         .toList();
   }
 
@@ -72,20 +76,27 @@ public record Runbook(
 
     /// Runs a command in the node's container or namespace, with the node's environment.
     ///
+    /// @return its output
     /// @throws IOException if it fails or times out; the message includes its last output
-    void run(Function<NodeSetup, List<String>> command, Duration timeout) throws IOException;
+    String run(Function<NodeSetup, List<String>> command, Duration timeout) throws IOException;
+
+    /// Returns whether the node is neither stopped nor paused, as far as that is known.
+    default boolean isRunning() {
+      return true;
+    }
+
+    /// Returns the last line that contains `pattern` in the node's output since its last start.
+    /// Every call must pass the same pattern.
+    default Optional<String> lastLine(Pattern pattern) throws IOException {
+      throw new IOException("can't follow the log of " + id());
+    }
   }
 
   /// A node that only its clients can reach.
-  record RemoteNode(Cluster cluster, NodeId id) implements Node {
-    @Override
-    public List<NodeId> nodes() {
-      return cluster.nodes();
-    }
-
+  public record RemoteNode(NodeId id, List<NodeId> nodes, Address client) implements Node {
     @Override
     public Address address(String port) {
-      return cluster.as(Cluster.Addressable.class).address(id, new Party.Clients());
+      return client;
     }
 
     @Override
@@ -94,8 +105,9 @@ public record Runbook(
     }
 
     @Override
-    public void run(Function<NodeSetup, List<String>> command, Duration timeout) {
-      throw new UnsupportedOperationException("can't run commands on " + id);
+    public String run(Function<NodeSetup, List<String>> command, Duration timeout)
+        throws IOException {
+      throw new IOException("can't run commands on " + id);
     }
   }
 

@@ -4,11 +4,13 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Runbook;
 import dev.labrys.history.record.NodeStatus;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -55,7 +57,10 @@ public record AccessCheck(Optional<String> problem, Optional<NodeStatus> status)
     }
     Optional<NodeStatus> status = Optional.empty();
     for (int attempt = 0; attempt < STATUS_ATTEMPTS && status.isEmpty(); attempt++) {
-      status = program.status(node, _ -> address, Program.STATUS_TIMEOUT);
+      status =
+          program.status(
+              new Runbook.RemoteNode(node, List.copyOf(nodes.keySet()), address),
+              Program.STATUS_TIMEOUT);
     }
     return new AccessCheck(Optional.empty(), status);
   }

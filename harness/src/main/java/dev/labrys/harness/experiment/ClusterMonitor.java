@@ -174,7 +174,10 @@ final class ClusterMonitor implements AutoCloseable {
         .flatMap(node -> events.current(node).stream())
         .filter(NodePeriod::isLeader)
         .max(Comparator.comparingLong(NodePeriod::term))
-        .map(leader -> "leader %s of term %d".formatted(leader.node(), leader.term()))
+        .map(leader ->
+            "leader "
+                + leader.node()
+                + (leader.term() == NodeStatus.NO_TERM ? "" : " of term " + leader.term()))
         .orElse(
             nodes.stream().anyMatch(events::hasReportedStatus) ? "no leader" : "leader not known");
   }

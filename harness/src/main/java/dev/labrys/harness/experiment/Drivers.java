@@ -3,6 +3,7 @@ package dev.labrys.harness.experiment;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.systemfile.BuildMode;
 import dev.labrys.harness.systemfile.Workspace;
+import java.io.IOException;
 import java.util.Map;
 
 /// Provides the [Driver] of each cluster, and owns the builds and child processes that their runs
@@ -43,6 +44,11 @@ public final class Drivers implements AutoCloseable {
               .orElseGet(() -> new ContainerDriver(plan, workspace));
       case RUNNING -> running(plan);
     };
+  }
+
+  /// Describes how the nodes of a plan would be started. This builds them, but starts nothing.
+  public String describeStart(ClusterPlan plan) throws IOException {
+    return DryRun.describe(plan, workspace.program(plan.tested(), plan.systemSettings()));
   }
 
   /// Returns the driver of a plan with a cluster file.

@@ -51,10 +51,14 @@ public final class SystemCheck {
   private final Cluster cluster;
   private final long electionTimeoutNanos;
   private final boolean toleratesKills;
+  private final boolean mapsHttp;
   private final Consumer<Result> listener;
   private final AtomicLong keys = new AtomicLong();
   private final List<Request> requests = Collections.synchronizedList(new ArrayList<>());
   private volatile boolean isStopped;
+
+  /// The reads of a key that was written before all faults.
+  private final List<Request> rereads = Collections.synchronizedList(new ArrayList<>());
 
   /// A result of the check.
   ///
@@ -85,6 +89,7 @@ public final class SystemCheck {
     this.cluster = started.cluster();
     this.electionTimeoutNanos = plan.electionTimeout().toNanos();
     this.toleratesKills = !plan.notTolerated().contains(Hazard.KILL);
+    this.mapsHttp = plan.tested().mapsHttp();
     this.listener = listener;
   }
 
@@ -113,8 +118,11 @@ public final class SystemCheck {
   }
 
   private void perform(Consumer<String> progress) throws IOException {
-
     if (!acceptsWrites("after the nodes have started")) {
+      return;
+    }
+    long writtenKey = keys.get();
+    if (!readsBack(writtenKey)) {
       return;
     }
     checkCas();
@@ -124,7 +132,7 @@ public final class SystemCheck {
     }
     if (!toleratesKills || survivesRestart()) {
       progress.accept("injecting faults while clients write");
-      injectFaults();
+      injectFaults(writtenKey);
       if (acceptsWrites("after all faults were healed")) {
         progress.accept("reading the data back");
         verifyOutcomes();
@@ -205,8 +213,11 @@ public final class SystemCheck {
       } while (System.nanoTime() < deadline);
       report(
           false,
-          "no write succeeded within ten election timeouts %s; the last reply: %s"
-              .formatted(when, reply.remark()));
+          "no write succeeded within ten election timeouts %s; the last reply: %s%s"
+              .formatted(
+                  when,
+                  reply.remark(),
+                  mapsHttp ? ". If the server is up, check the mapping under 'http'" : ""));
       return false;
     }
   }
@@ -218,6 +229,29 @@ public final class SystemCheck {
     Reply reply = client.invoke(new Action(MODEL, function, value, input), TIMEOUT);
     requests.add(new Request(function, key, node, reply));
     return reply;
+  }
+
+  /// Checks reads without concurrent clients.
+  private boolean readsBack(long writtenKey) throws IOException {
+    try (Client client = started.client(0, Client.Routing.LEADER)) {
+      for (long key : List.of(writtenKey, keys.incrementAndGet())) {
+        Value expected = key == writtenKey ? Value.of(key) : Value.nil();
+        Reply reply = read(client, key);
+        if (!reply.outcome().equals(Outcome.ok(expected))) {
+          reportMeaning(
+              "a read of a key that was %s written returned %s instead of %s"
+                  .formatted(key == writtenKey ? "just" : "never", describe(reply), expected));
+          return false;
+        }
+      }
+    }
+    report(true, "a read returns what was written, and nothing for a new key");
+    return true;
+  }
+
+  /// Reports a reply that does not mean what it must.
+  private void reportMeaning(String text) {
+    report(false, mapsHttp ? "the mapping under 'http' does not fit the server: " + text : text);
   }
 
   /// Checks compare-and-set without concurrent clients.
@@ -238,8 +272,7 @@ public final class SystemCheck {
         if (reply.outcome() instanceof Outcome.Ok(Value output) && output.equals(expected.get(i))) {
           continue;
         }
-        report(
-            false,
+        reportMeaning(
             "cas %s returned %s instead of %s: all workloads except 'register' need an atomic cas"
                 .formatted(inputs.get(i), describe(reply), expected.get(i)));
         return;
@@ -263,7 +296,7 @@ public final class SystemCheck {
             () ->
                 warn(
                     "no node reports being the leader, so faults cannot target the leader:"
-                        + " implement 'status' if possible"));
+                        + " answer 'status', or check the field 'leader'"));
   }
 
   private Optional<NodeId> leader() {
@@ -274,13 +307,13 @@ public final class SystemCheck {
 
   /// Isolates, pauses and kills nodes, preferably the leader, while a client sends requests to each
   /// node.
-  private void injectFaults() throws IOException {
+  private void injectFaults(long writtenKey) throws IOException {
     ExecutorService clients =
         Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().name("client").factory());
     List<NodeId> nodes = cluster.nodes();
     for (int i = 0; i < nodes.size(); i++) {
       int number = i;
-      clients.execute(() -> sendRequests(number, nodes.get(number)));
+      clients.execute(() -> sendRequests(number, nodes.get(number), writtenKey));
     }
     try {
       for (NodeId fallback : nodes) {
@@ -307,10 +340,12 @@ public final class SystemCheck {
     }
   }
 
-  private void sendRequests(int number, NodeId node) {
+  private void sendRequests(int number, NodeId node, long writtenKey) {
     try (Client client = started.client(number, Client.Routing.OWN_NODE)) {
       for (int i = 0; !isStopped; i++) {
         send(client, node, i % 2 == 0 ? "write" : "cas");
+        rereads.add(
+            new Request("read", writtenKey, node, client.invoke(read(writtenKey), TIMEOUT)));
         Await.sleep(Duration.ofNanos(PAUSE_NANOS));
       }
     }
@@ -334,13 +369,16 @@ public final class SystemCheck {
     pause(electionTimeoutNanos);
   }
 
+  private static Action read(long key) {
+    return new Action(MODEL, "read", Value.of(key), Value.nil());
+  }
+
   /// Retries a read until it succeeds, for up to ten election timeouts.
   private Reply read(Client client, long key) throws IOException {
-    Action read = new Action(MODEL, "read", Value.of(key), Value.nil());
-    Reply reply = client.invoke(read, TIMEOUT);
+    Reply reply = client.invoke(read(key), TIMEOUT);
     for (int i = 0; i < MAX_ELECTION_TIMEOUTS && !(reply.outcome() instanceof Outcome.Ok); i++) {
       pause(electionTimeoutNanos);
-      reply = client.invoke(read, TIMEOUT);
+      reply = client.invoke(read(key), TIMEOUT);
     }
     return reply;
   }
@@ -365,18 +403,28 @@ public final class SystemCheck {
         request -> !finalValues.getOrDefault(request.key(), Value.nil()).isNil();
     Value casFalse = Value.of(false);
     report(
+        requests,
         request -> request.reply().outcome() instanceof Outcome.Failed,
         tookEffect,
         "requests that were answered 'fail' had no effect",
         "were answered 'fail' but took effect: answer 'unknown' unless the command is certain"
             + " never to be committed");
     report(
+        rereads,
+        request -> request.reply().outcome() instanceof Outcome.Ok,
+        request -> !request.reply().outcome().equals(Outcome.ok(Value.of(request.key()))),
+        "no read during the faults missed an old value",
+        "did not return a value that was written before all faults: an error is answered with"
+            + " 'ok', or reads are not linearizable");
+    report(
+        requests,
         request -> request.function().equals("cas"),
         tookEffect.and(request -> request.reply().outcome().equals(Outcome.ok(casFalse))),
         "no cas was applied twice",
         "were answered 'false' although no other request changed the key, and took effect: the"
             + " request was sent twice, so disable retries");
     report(
+        requests,
         request ->
             request.reply().outcome() instanceof Outcome.Ok(Value output)
                 && !output.equals(casFalse),
@@ -388,11 +436,12 @@ public final class SystemCheck {
 
   /// @param applies selects the requests to which this check applies
   private void report(
+      List<Request> sent,
       Predicate<Request> applies,
       Predicate<Request> fails,
       String passMessage,
       String failMessage) {
-    List<Request> applicable = requests.stream().filter(applies).toList();
+    List<Request> applicable = sent.stream().filter(applies).toList();
     if (applicable.isEmpty()) {
       warn("no reply of this kind occurred, so this is untested: " + passMessage);
       return;
@@ -409,11 +458,12 @@ public final class SystemCheck {
                         request.node(),
                         describe(request.reply())))
             .collect(Collectors.joining("; "));
-    report(
-        failing.isEmpty(),
-        failing.isEmpty()
-            ? "%s (%,d requests)".formatted(passMessage, applicable.size())
-            : "%,d of %,d requests %s. For example: %s"
-                .formatted(failing.size(), applicable.size(), failMessage, examples));
+    if (failing.isEmpty()) {
+      report(true, "%s (%,d requests)".formatted(passMessage, applicable.size()));
+    } else {
+      reportMeaning(
+          "%,d of %,d requests %s. For example: %s"
+              .formatted(failing.size(), applicable.size(), failMessage, examples));
+    }
   }
 }

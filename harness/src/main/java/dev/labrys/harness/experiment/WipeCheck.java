@@ -81,6 +81,11 @@ final class WipeCheck {
         }
       }
     }
+    if (reads.isEmpty()) {
+      return new SystemCheck.Result(
+          SystemCheck.Grade.WARNING,
+          "no workload reads data back, so its deletion can't be tested");
+    }
     Map<Read, Value> before =
         readAll(reads.stream().filter(read -> !read.isDestructive()).toList());
     reads.removeIf(

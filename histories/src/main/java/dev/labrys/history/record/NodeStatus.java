@@ -6,10 +6,14 @@ import java.util.OptionalLong;
 /// The status that a node reports.
 ///
 /// @param isLeader whether the node believes that it is the leader
+/// @param term its term, or [#NO_TERM]
 /// @param log its log indexes
 /// @param hash the hash of all commands up to [Log#applied], if the node reports one
 @PublicApi
 public record NodeStatus(boolean isLeader, long term, Log log, OptionalLong hash) {
+  /// The term of a node that reports only its role.
+  public static final long NO_TERM = -1;
+
   public NodeStatus(boolean isLeader, long term, Log log) {
     this(isLeader, term, log, OptionalLong.empty());
   }
@@ -19,6 +23,11 @@ public record NodeStatus(boolean isLeader, long term, Log log, OptionalLong hash
   /// @param committed the commit index; -1 if unknown
   public NodeStatus(boolean isLeader, long term, long committed) {
     this(isLeader, term, new Log(committed, -1, -1, -1, -1));
+  }
+
+  /// Returns whether the node reports its term.
+  public boolean hasTerm() {
+    return term != NO_TERM;
   }
 
   /// The log indexes of a node; -1 if unknown.

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,10 +42,10 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Simulated machines that are operated like real ones. Methods that wait do so in virtual time, on
@@ -227,7 +228,7 @@ public final class BinaryCluster
   @Override
   public void transfer(NodeId id) throws IOException {
     capabilities.require(Capability.TRANSFER_LEADERSHIP);
-    program.as(Program.Admin.class).transfer(nodes(), this::directAddress, id);
+    program.as(Program.Admin.class).transfer(List.copyOf(members), id);
   }
 
   @Override
@@ -295,12 +296,7 @@ public final class BinaryCluster
 
   @Override
   public Address address(NodeId id, Party viewer) {
-    return SimDialer.address(member(id).node.number(), false);
-  }
-
-  @Override
-  public Address directAddress(NodeId id, String port) {
-    return member(id).address(port);
+    return SimDialer.address(member(id).node.number());
   }
 
   @Override
@@ -409,7 +405,7 @@ public final class BinaryCluster
     }
 
     private Placement placement() {
-      return new Placement(id(), nodes(), program.needsCommonAddresses(), release);
+      return new Placement(id(), nodes(), program, release);
     }
 
     private Server server() {
@@ -420,7 +416,7 @@ public final class BinaryCluster
     Optional<NodeStatus> status(Duration timeout) {
       if (fibers.nanos() >= statusExpiryNanos) {
         Server asked = server();
-        status = program.status(id(), this::address, timeout).filter(_ -> !asked.stopped.isDone());
+        status = program.status(this, timeout).filter(_ -> !asked.stopped.isDone());
         statusExpiryNanos = fibers.nanos() + pollInterval().toNanos() / 2;
       }
       return status;
@@ -483,17 +479,17 @@ public final class BinaryCluster
     }
 
     @Override
-    public void run(Function<NodeSetup, List<String>> command, Duration timeout)
+    public String run(Function<NodeSetup, List<String>> command, Duration timeout)
         throws IOException {
       if (!node.isUp()) {
         throw new IOException(id() + " is down");
       }
       List<String> words = command.apply(placement());
-      AtomicReference<String> output = new AtomicReference<>("");
+      List<String> output = new ArrayList<>();
       CompletableFuture<SimProcess> started = new CompletableFuture<>();
       CompletableFuture<Integer> code = started.thenCompose(SimProcess::onExit);
       Server server = server();
-      node.enqueue(server.task(_ -> started.complete(server.execute(words, output::set))));
+      node.enqueue(server.task(_ -> started.complete(server.execute(words, output::add))));
       if (!fibers.await(
               CompletableFuture.anyOf(code, server.stopped), fibers.nanos() + timeout.toNanos())
           && !server.stopped.isDone()) {
@@ -502,8 +498,16 @@ public final class BinaryCluster
       if (code.getNow(1) != 0) {
         throw new IOException(
             "%s has failed or timed out: %s"
-                .formatted(Path.of(words.getFirst()).getFileName(), output.get()));
+                .formatted(
+                    Path.of(words.getFirst()).getFileName(),
+                    output.isEmpty() ? "" : output.getLast()));
       }
+      return String.join("\n", output);
+    }
+
+    @Override
+    public Optional<String> lastLine(Pattern pattern) {
+      return server().lastLine(pattern);
     }
 
     @Override
@@ -518,7 +522,7 @@ public final class BinaryCluster
 
     @Override
     public Address address(String port) {
-      return SimDialer.address(node.number(), true);
+      return SimDialer.direct(node.number(), port);
     }
 
     @Override

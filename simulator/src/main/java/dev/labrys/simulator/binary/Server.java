@@ -16,7 +16,8 @@ import dev.labrys.simulator.server.EventLines;
 import dev.labrys.simulator.server.LineSessions;
 import dev.labrys.simulator.server.NodeDevices;
 import dev.labrys.simulator.server.Placement;
-import java.nio.charset.StandardCharsets;
+import dev.labrys.simulator.server.Sessions;
+import dev.labrys.simulator.server.SingleRequest;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -29,7 +30,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// One incarnation of a node, with its server and gateway processes.
@@ -73,11 +76,13 @@ final class Server implements Node {
   private final RandomGenerator random;
   private final boolean hasLostPower;
   private final Deque<Runnable> tasks = new ArrayDeque<>();
-  private final Map<Long, LineSessions> routes = new HashMap<>();
+  private final Map<Long, Sessions> routes = new HashMap<>();
   private final Deque<String> tail = new ArrayDeque<>();
 
   private Consumer<Output> outputs = _ -> {};
   private Optional<SimProcess> process = Optional.empty();
+  private Optional<Pattern> watched = Optional.empty();
+  private Optional<String> lastWatchedLine = Optional.empty();
   private boolean hasReadyLine;
   private boolean hasStartedGateway;
   private long timerNanos = Clock.NEVER;
@@ -219,6 +224,7 @@ final class Server implements Node {
       tail.remove();
     }
     tail.add(line);
+    watch(line);
     hasReadyLine =
         hasReadyLine
             || (setup.launch().ready() instanceof Readiness.Line(String text)
@@ -254,6 +260,21 @@ final class Server implements Node {
     return tail.stream().skip(Math.max(0, tail.size() - lines)).collect(Collectors.joining("\n"));
   }
 
+  /// See [dev.labrys.cluster.Runbook.Node#lastLine].
+  Optional<String> lastLine(Pattern pattern) {
+    if (watched.isEmpty()) {
+      watched = Optional.of(pattern);
+      tail.forEach(this::watch);
+    }
+    return lastWatchedLine;
+  }
+
+  private void watch(String line) {
+    if (watched.filter(pattern -> pattern.matcher(line).find()).isPresent()) {
+      lastWatchedLine = Optional.of(line);
+    }
+  }
+
   /// Returns an input that performs a task with the server's process.
   Input task(Consumer<SimProcess> task) {
     tasks.add(() -> process.ifPresent(task));
@@ -261,7 +282,7 @@ final class Server implements Node {
   }
 
   /// Returns a new session of the line protocol, which connects on first use.
-  LineSessions session() {
+  Sessions session() {
     return new LineSessions(
         machine,
         machine.network,
@@ -269,10 +290,15 @@ final class Server implements Node {
         this::emit);
   }
 
-  /// Returns an input that sends a line in a session.
-  Input request(long id, LineSessions session, String line) {
+  /// Returns a session for one request to a port of the server itself.
+  Sessions session(int port, Predicate<byte[]> isComplete) {
+    return new SingleRequest(machine, machine.network, port, isComplete, this::emit);
+  }
+
+  /// Returns an input that sends a request in a session.
+  Input request(long id, Sessions session, byte[] request) {
     routes.put(id, session);
-    return new Input.Request(id, line.getBytes(StandardCharsets.UTF_8));
+    return new Input.Request(id, request);
   }
 
   private void emit(Output output) {

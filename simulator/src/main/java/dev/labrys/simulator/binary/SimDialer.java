@@ -1,36 +1,55 @@
 package dev.labrys.simulator.binary;
 
 import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Program;
 import dev.labrys.cluster.keyvalue.NotDoneException;
 import dev.labrys.cluster.keyvalue.line.Dialer;
 import dev.labrys.history.record.FailureReason;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.SimNode;
 import dev.labrys.simulator.Simulation;
-import dev.labrys.simulator.server.LineSessions;
+import dev.labrys.simulator.server.Placement;
+import dev.labrys.simulator.server.Sessions;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
-/// Connects the clients of the line protocol to simulated nodes. The port of an address is the
-/// number of the node.
+/// Connects clients to simulated nodes. The port of an address is the number of the node.
 record SimDialer(Simulation simulation, BinaryNodes nodes, Fibers ticker) implements Dialer {
   private static final String CLIENTS = "clients";
-  private static final String DIRECT = "direct";
   private static final Duration REFUSAL_TIME = Duration.ofMillis(1);
 
-  /// @param isDirect whether it bypasses the link of the clients, and so its faults
-  static Address address(int node, boolean isDirect) {
-    return new Address(isDirect ? DIRECT : CLIENTS, node);
+  /// Returns the address of a node behind the link of the clients.
+  static Address address(int node) {
+    return new Address(CLIENTS, node);
+  }
+
+  /// Returns the address of a port that bypasses the link of the clients, and so its faults.
+  static Address direct(int node, String port) {
+    return new Address(port, node);
   }
 
   @Override
   public Wire open(String name, Address address, long deadline) throws IOException {
-    SimNode node = simulation.node(address.port());
-    requireUp(node);
-    return new Session(node, address.host().equals(DIRECT));
+    return new Session(address, Server::session);
+  }
+
+  @Override
+  public byte[] fetch(Address address, byte[] request, Predicate<byte[]> isComplete, long deadline)
+      throws IOException {
+    int port =
+        address.host().equals(Program.ADMIN_PORT) ? Placement.ADMIN_PORT : Placement.CLIENT_PORT;
+    Session session = new Session(address, server -> server.session(port, isComplete));
+    try {
+      return session.call(request, deadline).data();
+    } finally {
+      session.close();
+    }
   }
 
   private void requireUp(SimNode node) throws NotDoneException {
@@ -44,22 +63,29 @@ record SimDialer(Simulation simulation, BinaryNodes nodes, Fibers ticker) implem
   private final class Session implements Wire {
     private final SimNode node;
     private final boolean isDirect;
+    private final Function<Server, Sessions> connect;
     private Server server;
-    private LineSessions lines;
+    private Sessions lines;
 
-    Session(SimNode node, boolean isDirect) {
-      this.node = node;
-      this.isDirect = isDirect;
+    Session(Address address, Function<Server, Sessions> connect) throws NotDoneException {
+      this.node = simulation.node(address.port());
+      requireUp(node);
+      this.isDirect = !address.host().equals(CLIENTS);
+      this.connect = connect;
       this.server = nodes.server(node.number());
-      this.lines = server.session();
+      this.lines = connect.apply(server);
     }
 
     @Override
     public String exchange(String request, long deadline) throws IOException {
+      return call(request.getBytes(StandardCharsets.UTF_8), deadline).text();
+    }
+
+    Output.Reply call(byte[] request, long deadline) throws IOException {
       requireUp(node);
       if (server.stopped.isDone()) {
         server = nodes.server(node.number());
-        lines = server.session();
+        lines = connect.apply(server);
       }
       CompletableFuture<Output.Reply> reply = new CompletableFuture<>();
       AtomicBoolean isAnswered = new AtomicBoolean();
@@ -82,7 +108,7 @@ record SimDialer(Simulation simulation, BinaryNodes nodes, Fibers ticker) implem
         throw new IOException("timed-out");
       }
       return switch (reply.join().result()) {
-        case OK -> reply.join().text();
+        case OK -> reply.join();
         case FAIL, REDIRECT ->
             throw new NotDoneException("not-connected", FailureReason.UNREACHABLE);
         case UNKNOWN -> throw new IOException("connection-lost");

@@ -229,8 +229,13 @@ final class Call {
   long unsupported() throws SystemError {
     String name = CallNames.name(number);
     Errno.ENOSYS.failIf(machine.installation.refusedCalls().contains(name));
+    String call = "%s(0x%x, 0x%x, 0x%x, ...)".formatted(name, word(0), word(1), word(2));
+    if (machine.installation.missingCalls().isPresent()) {
+      machine.installation.missingCalls().get().putIfAbsent(name, call);
+      throw new SystemError(Errno.ENOSYS);
+    }
     throw new AdapterException(
-        "n%d makes the system call %s(0x%x, 0x%x, 0x%x, ...), which is not simulated; if the server can do without it, list it in the field 'refused-calls'"
-            .formatted(machine.number(), name, word(0), word(1), word(2)));
+        "n%d makes the system call %s, which is not simulated; if the server can do without it, list it in the field 'refused-calls'"
+            .formatted(machine.number(), call));
   }
 }

@@ -29,8 +29,8 @@ record FileStatus(int device, long inode, int links, int mode, long size, long m
         1,
         Integer.toUnsignedLong(inode.number),
         machine.volume.links(inode.number),
-        mode(inode.isDirectory() ? DIRECTORY : REGULAR),
-        inode.size(),
+        mode(inode.isDirectory() ? DIRECTORY : inode.destination().isEmpty() ? REGULAR : LINK),
+        inode.size() + inode.destination().length(),
         inode.modifiedMillis());
   }
 

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,6 +25,7 @@ public final class FileView {
   static final Path NULL_DEVICE = Path.of("/dev/null");
 
   private static final int MAX_GAPS = 1_000;
+  private static final int MAX_LINKS = 40;
   private static final Path PROVIDED = Volume.MOUNT_POINT.resolve("system");
 
   /// The real files below these would make runs differ.
@@ -99,7 +101,20 @@ public final class FileView {
     }
   }
 
-  Place locate(Path absolute, SimProcess process) {
+  /// @param followsLink whether to follow a symbolic link at the end of a path on the volume
+  Place locate(Path absolute, boolean followsLink, SimProcess process) throws SystemError {
+    Place place = locate(absolute, process);
+    for (int links = 0; links < MAX_LINKS; links++) {
+      Optional<Path> next = machine.volume.followLink(place.path(), followsLink);
+      if (next.isEmpty()) {
+        return place;
+      }
+      place = locate(next.get(), process);
+    }
+    throw new SystemError(Errno.ELOOP);
+  }
+
+  private Place locate(Path absolute, SimProcess process) {
     Path path = absolute.normalize();
     if (path.startsWith(Volume.MOUNT_POINT) || path.equals(NULL_DEVICE)) {
       return new Place(path, false);

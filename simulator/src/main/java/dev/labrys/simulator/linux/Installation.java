@@ -3,6 +3,7 @@ package dev.labrys.simulator.linux;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 
 /// The host files and settings that all simulated machines share.
@@ -11,7 +12,22 @@ import java.util.SequencedMap;
 /// @param mounts real folders, by the paths under which programs see them. Their real paths differ
 ///   between commands or users, and would change a run
 /// @param refusedCalls the system calls that fail with `ENOSYS` if the model lacks them
-public record Installation(Path stub, SequencedMap<Path, Path> mounts, List<String> refusedCalls) {
+/// @param missingCalls if present, collects the other calls that the model lacks. They then fail
+///   too, instead of ending the run
+public record Installation(
+    Path stub,
+    SequencedMap<Path, Path> mounts,
+    List<String> refusedCalls,
+    Optional<Map<String, String>> missingCalls) {
+  public Installation(Path stub, SequencedMap<Path, Path> mounts, List<String> refusedCalls) {
+    this(stub, mounts, refusedCalls, Optional.empty());
+  }
+
+  /// Returns a copy that adds to `missing` an example of each call that the model lacks, by name.
+  public Installation collecting(Map<String, String> missing) {
+    return new Installation(stub, mounts, refusedCalls, Optional.of(missing));
+  }
+
   /// Replaces the real paths of the mounted folders in a text.
   public String inside(String text) {
     String result = text;

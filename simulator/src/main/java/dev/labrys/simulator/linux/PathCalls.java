@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The calls that take paths. The volume has no symbolic links, owners or permissions.
+/// The calls that take paths. The volume has no owners or permissions.
 final class PathCalls {
   private static final int AT_FDCWD = -100;
   private static final int AT_SYMLINK_NOFOLLOW = 0x100;
@@ -65,12 +65,16 @@ final class PathCalls {
         "renameat2", call -> rename(call, pathAt(call, 0), pathAt(call, 2), call.integer(4)));
     table.command("link", call -> link(call, path(call, 0), path(call, 1)));
     table.command("linkat", call -> link(call, pathAt(call, 0), pathAt(call, 2)));
+    table.command("symlink", call -> symlink(call, path(call, 1)));
+    table.command("symlinkat", call -> symlink(call, pathAt(call, 1)));
     table.command(
         "truncate",
         call ->
             call.machine
                 .volume
-                .open(writable(call, path(call, 0)), Set.of(StandardOpenOption.WRITE))
+                .open(
+                    call.machine.files.writable(locate(call, path(call, 0), true)),
+                    Set.of(StandardOpenOption.WRITE))
                 .resize(call.word(1)));
     table.command("access chmod chown lchown utimes", call -> status(call, path(call, 0), true));
     table.command("faccessat fchmodat fchownat", call -> status(call, pathAt(call, 0), true));
@@ -127,16 +131,17 @@ final class PathCalls {
         : call.machine.volume.pathOf(description.as(OpenFile.class, Errno.ENOTDIR).inode);
   }
 
-  private static FileView.Place locate(Call call, Path path) {
-    return call.machine.files.locate(path, call.process);
+  private static FileView.Place locate(Call call, Path path, boolean followsLink)
+      throws SystemError {
+    return call.machine.files.locate(path, followsLink, call.process);
   }
 
   static Path writable(Call call, Path path) throws SystemError {
-    return call.machine.files.writable(locate(call, path));
+    return call.machine.files.writable(locate(call, path, false));
   }
 
   private static FileStatus status(Call call, Path path, boolean followsLink) throws IOException {
-    FileView.Place place = locate(call, path);
+    FileView.Place place = locate(call, path, followsLink);
     return place.isReal()
         ? FileStatus.of(call.machine, place.path(), followsLink)
         : FileStatus.of(call.machine, call.machine.volume.get(place.path()));
@@ -152,7 +157,7 @@ final class PathCalls {
       case "/dev/zero" -> call.open(new Device.Source(() -> 0), flags);
       case "/dev/stdout" -> table.add(0, table.get(1), true);
       case "/dev/stderr" -> table.add(0, table.get(2), true);
-      default -> call.open(openFile(call, locate(call, path), flags), flags);
+      default -> call.open(openFile(call, locate(call, path, true), flags), flags);
     };
   }
 
@@ -174,7 +179,7 @@ final class PathCalls {
   }
 
   private static void mkdir(Call call, Path path) throws SystemError {
-    FileView.Place place = locate(call, path);
+    FileView.Place place = locate(call, path, false);
     Errno.EEXIST.failIf(place.isReal() && Files.exists(place.path()));
     call.machine.volume.create(call.machine.files.writable(place), true);
   }
@@ -197,11 +202,19 @@ final class PathCalls {
     call.machine.volume.link(writable(call, from), writable(call, to));
   }
 
+  private static void symlink(Call call, Path path) throws SystemError {
+    call.machine.volume.createSymbolicLink(writable(call, path), name(call, 0).toString());
+  }
+
   private static long readLink(Call call, Path path, int index) throws IOException {
     Path target = call.process.program;
     if (!path.equals(Path.of("/proc/self/exe"))) {
       Errno.EINVAL.failIf(!status(call, path, false).isLink());
-      target = Files.readSymbolicLink(locate(call, path).path());
+      FileView.Place link = locate(call, path, false);
+      target =
+          link.isReal()
+              ? Files.readSymbolicLink(link.path())
+              : Path.of(call.machine.volume.get(link.path()).destination());
     }
     return call.putBytes(
         call.word(index),

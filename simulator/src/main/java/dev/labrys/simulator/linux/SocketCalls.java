@@ -52,12 +52,7 @@ final class SocketCalls {
     table.on("socket", SocketCalls::socket);
     table.on("pipe", call -> pair(call, call.word(0), 0));
     table.on("pipe2", call -> pair(call, call.word(0), call.integer(1)));
-    table.on(
-        "socketpair",
-        call ->
-            (call.integer(1) & TYPE_MASK) == SOCK_DGRAM
-                ? call.unsupported()
-                : pair(call, call.word(3), call.integer(1)));
+    table.on("socketpair", call -> pair(call, call.word(3), call.integer(1)));
     table.command("bind", SocketCalls::bind);
     table.command("listen", call -> stream(call).listen());
     table.on("accept", call -> accept(call, 0));
@@ -118,7 +113,9 @@ final class SocketCalls {
 
   private static long pair(Call call, long address, int flags) throws IOException {
     ByteBuffer fds = Call.struct(2 * Integer.BYTES);
-    for (TcpSocket end : call.machine.network.pair()) {
+    Network network = call.machine.network;
+    for (Endpoint end :
+        (flags & TYPE_MASK) == SOCK_DGRAM ? network.datagramPair() : network.pair()) {
       fds.putInt(open(call, end, flags, true));
     }
     return call.put(address, fds);

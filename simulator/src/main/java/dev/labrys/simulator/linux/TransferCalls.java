@@ -23,6 +23,7 @@ final class TransferCalls {
   private static final int F_GETFL = 3;
   private static final int F_SETFL = 4;
   private static final int F_SETPIPE_SZ = 1031;
+  private static final int F_GETPIPE_SZ = 1032;
   private static final int F_DUPFD_CLOEXEC = 1030;
 
   private static final int FIONREAD = 0x541b;
@@ -124,7 +125,7 @@ final class TransferCalls {
         description.setFlags(call.integer(2));
         yield 0;
       }
-      case F_SETPIPE_SZ -> Connection.WINDOW_BYTES;
+      case F_SETPIPE_SZ, F_GETPIPE_SZ -> Connection.WINDOW_BYTES;
       default -> FileCalls.recordLock(call);
     };
   }

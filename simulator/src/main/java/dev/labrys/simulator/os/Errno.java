@@ -21,6 +21,7 @@ public enum Errno {
   EPIPE(32, "Broken pipe"),
   ENOSYS(38, "Function not implemented"),
   ENOTEMPTY(39, "Directory not empty"),
+  ELOOP(40, "Too many levels of symbolic links"),
   ENOTSOCK(88, "Socket operation on non-socket"),
   EMSGSIZE(90, "Message too long"),
   EPROTONOSUPPORT(93, "Protocol not supported"),

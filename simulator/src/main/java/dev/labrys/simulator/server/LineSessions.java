@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Passes lines to the client port of a program, and its answers back. It needs no threads.
-public final class LineSessions {
+public final class LineSessions implements Sessions {
   private static final int MAX_IDLE_SESSIONS = 20;
   private static final int MAX_LINE_LENGTH = 16 << 20;
 
@@ -35,6 +35,7 @@ public final class LineSessions {
 
   /// Sends a line on the connection that was used last, or a new one if all are busy. Replies `OK`
   /// with the whole line that the program answers.
+  @Override
   public void send(long id, byte[] line) {
     if (idle.isEmpty() && !network.isListening(port)) {
       replies.accept(Output.Reply.fail(id, "connection refused"));
@@ -43,7 +44,7 @@ public final class LineSessions {
     }
   }
 
-  /// Closes all connections. Pending requests get no reply.
+  @Override
   public void close() {
     for (Session session : Stream.concat(idle.stream(), busy.stream()).toList()) {
       session.connection.onChange(() -> {});

@@ -11,13 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// The addresses and folders of a simulated server.
-///
-/// @param hasNames whether addresses are host names
-public record Placement(NodeId node, List<NodeId> members, boolean hasNames, Release release)
+public record Placement(NodeId node, List<NodeId> members, Program program, Release release)
     implements NodeSetup {
   public static final int CLIENT_PORT = 7000;
+  public static final int ADMIN_PORT = 6002;
 
   private static final int PEER_PORT = 6000;
+  private static final int NAMED_PORTS = 6010;
 
   @Override
   public List<NodeId> nodes() {
@@ -52,12 +52,14 @@ public record Placement(NodeId node, List<NodeId> members, boolean hasNames, Rel
   @Override
   public Address advertised(NodeId other, String port) {
     return new Address(
-        hasNames ? other.name() : Network.address(members.indexOf(other) + 1).getHostAddress(),
+        program.needsCommonAddresses()
+            ? other.name()
+            : Network.address(members.indexOf(other) + 1).getHostAddress(),
         switch (port) {
           case Program.CLIENT_PORT -> CLIENT_PORT;
-          case Program.PEER_PORT -> PEER_PORT;
-          case Program.SECOND_PEER_PORT -> PEER_PORT + 1;
-          default -> PEER_PORT + 2;
+          case Program.PEER_PORT -> program.clientPort().equals(port) ? CLIENT_PORT : PEER_PORT;
+          case Program.ADMIN_PORT -> ADMIN_PORT;
+          default -> NAMED_PORTS + program.peerPorts().indexOf(port);
         });
   }
 }

@@ -108,6 +108,37 @@ def open_files_outlive_their_names():
 
 
 @case
+def symbolic_links_are_followed():
+    os.mkdir("d")
+    os.symlink("d", "link")
+    os.symlink("../link/a", "d/b")
+    fails(errno.ENOENT, os.stat, "d/b")
+    create("link/b", b"abc")
+    assert os.stat("d/a").st_size == 3 and os.path.islink("link/b") and os.readlink("d/b") == "../link/a"
+    fails(errno.EEXIST, os.symlink, "x", "link")
+    os.rename("link", "moved")
+    assert sorted(os.listdir("moved")) == ["a", "b"]
+    os.unlink("moved")
+    assert os.listdir(".") == ["d"]
+    os.symlink("loop", "loop")
+    fails(errno.ELOOP, os.stat, "loop")
+
+
+@case
+def datagram_pairs_keep_boundaries():
+    first, second = socket.socketpair(type=socket.SOCK_DGRAM)
+    first.send(b"ab")
+    first.send(b"c")
+    second.send(b"d")
+    assert [second.recv(9), second.recv(9), first.recv(9)] == [b"ab", b"c", b"d"]
+
+
+@case
+def pipes_have_a_size():
+    assert fcntl.fcntl(os.pipe()[0], fcntl.F_GETPIPE_SZ) >= 4096
+
+
+@case
 def shared_mappings_are_coherent():
     fd = create("a", bytes(8192))
     shared, private = mmap.mmap(fd, 8192), mmap.mmap(fd, 8192, mmap.MAP_PRIVATE)

@@ -252,8 +252,8 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
   }
 
   @Override
-  protected void execute(NodeId node, List<String> command, Duration timeout) throws IOException {
-    node(node).execute(command, timeout);
+  protected String execute(NodeId node, List<String> command, Duration timeout) throws IOException {
+    return node(node).execute(command, timeout);
   }
 
   @Override

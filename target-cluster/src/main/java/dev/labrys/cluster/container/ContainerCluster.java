@@ -41,8 +41,6 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   /// The maximum number of nodes in the cluster's network.
   private static final int MAX_NODES = 200;
 
-  private static final Set<String> PEER_PORTS = Set.of(Program.PEER_PORT, Program.SECOND_PEER_PORT);
-
   private final Engine engine;
   private final Image image;
   private final Image otherImage;
@@ -126,7 +124,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
     Map<Integer, Integer> hostPorts = new TreeMap<>();
     for (String port : program.ports()) {
       listening.put(port, new Address(address, containerPort(node, port)));
-      if (!PEER_PORTS.contains(port)) {
+      if (port.equals(program.clientPort()) || port.equals(Program.ADMIN_PORT)) {
         int hostPort = FreePorts.take(1).getFirst();
         published.put(port, new Address(engine.clientHost(), hostPort));
         hostPorts.put(containerPort(node, port), hostPort);
@@ -202,8 +200,8 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
         PrivateNetwork.create(engine, run, Integer.toHexString(nodes.indexOf(viewer))).host();
     Map<NodeId, String> hosts = new TreeMap<>();
     for (NodeId node : nodes) {
-      for (String port : program.ports()) {
-        if (!node.equals(viewer) && PEER_PORTS.contains(port)) {
+      for (String port : program.peerPorts()) {
+        if (!node.equals(viewer)) {
           Address target =
               new Address(network.address(nodes.indexOf(node)), containerPort(node, port));
           Party from = new Party.Member(viewer);
@@ -230,8 +228,8 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   }
 
   @Override
-  protected void execute(NodeId node, List<String> command, Duration timeout) throws IOException {
-    node(node).execute(command, timeout);
+  protected String execute(NodeId node, List<String> command, Duration timeout) throws IOException {
+    return node(node).execute(command, timeout);
   }
 
   @Override

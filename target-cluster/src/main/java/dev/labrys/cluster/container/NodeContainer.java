@@ -20,6 +20,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -257,7 +258,7 @@ final class NodeContainer implements MachineNode {
   }
 
   /// Runs a command in the running container.
-  void execute(List<String> command, Duration timeout) throws IOException {
+  String execute(List<String> command, Duration timeout) throws IOException {
     String container = id;
     if (container == null) {
       throw new IOException(node + " is down");
@@ -285,6 +286,7 @@ final class NodeContainer implements MachineNode {
         throw new IOException(
             "the command exited with code %s: %s".formatted(code, LogTail.brief(file, 0)));
       }
+      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
     } finally {
       Files.deleteIfExists(file);
     }

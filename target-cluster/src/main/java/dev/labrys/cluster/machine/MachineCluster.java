@@ -37,11 +37,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /// A cluster whose nodes Labrys starts itself. Subclasses create the nodes and their network; this
 /// class starts them, routes their traffic and applies faults.
@@ -66,6 +68,7 @@ public abstract class MachineCluster<N extends MachineNode>
   /// [Program#ports].
   protected static final int FIRST_PORT = 7001;
 
+  private static final String CLIENT_LINK_PREFIX = "127.77.0.";
   private static final long POLL_MILLIS = 5;
 
   protected final ClusterOptions options;
@@ -98,7 +101,7 @@ public abstract class MachineCluster<N extends MachineNode>
   protected abstract Readiness launch(NodeId node) throws IOException;
 
   /// See [Runbook.Node#run].
-  protected abstract void execute(NodeId node, List<String> command, Duration timeout)
+  protected abstract String execute(NodeId node, List<String> command, Duration timeout)
       throws IOException;
 
   /// Returns whether nodes reach each other by name, which each resolves to its own proxy.
@@ -115,7 +118,13 @@ public abstract class MachineCluster<N extends MachineNode>
   /// @param published the addresses at which this process reaches it instead
   protected final void add(
       NodeId id, N node, Map<String, Address> listening, Map<String, Address> published) {
-    table.add(id, new NodeTable.Entry<>(node, listening, published));
+    table.add(id, new NodeTable.Entry<>(node, withClients(listening), withClients(published)));
+  }
+
+  private Map<String, Address> withClients(Map<String, Address> ports) {
+    Map<String, Address> all = new TreeMap<>(ports);
+    all.computeIfAbsent(Program.CLIENT_PORT, _ -> ports.get(program.clientPort()));
+    return all;
   }
 
   /// Builds the links between the nodes, and from clients to them.
@@ -123,13 +132,29 @@ public abstract class MachineCluster<N extends MachineNode>
   /// @param host the address that nodes use to reach this machine
   protected final void connect(String host) throws IOException {
     for (NodeId to : nodes()) {
-      route(new Party.Clients(), to, Program.CLIENT_PORT, LOOPBACK);
+      routes.put(new DirectedLink(new Party.Clients(), new Party.Member(to)), clientLink(to));
       for (NodeId from : nodes()) {
         if (!from.equals(to)) {
           route(new Party.Member(from), to, Program.PEER_PORT, host);
         }
       }
     }
+  }
+
+  /// Clients of the peer port may learn the names of nodes. Their link then has the same port as
+  /// the node, on an address of its own, to which they can resolve that name.
+  private Address clientLink(NodeId node) throws IOException {
+    Address upstream = directAddress(node, Program.CLIENT_PORT);
+    return usesHostNames() && program.clientPort().equals(Program.PEER_PORT)
+        ? options
+            .links()
+            .between(
+                new Party.Clients(),
+                node,
+                upstream,
+                CLIENT_LINK_PREFIX + (nodes().indexOf(node) + 1),
+                listenAddress(node, Program.PEER_PORT).port())
+        : options.links().between(new Party.Clients(), node, upstream, LOOPBACK);
   }
 
   private void route(Party from, NodeId to, String port, String host) throws IOException {
@@ -287,7 +312,7 @@ public abstract class MachineCluster<N extends MachineNode>
   @Override
   public void transfer(NodeId node) throws IOException {
     capabilities().require(Capability.TRANSFER_LEADERSHIP);
-    program.as(Program.Admin.class).transfer(nodes(), this::directAddress, node);
+    program.as(Program.Admin.class).transfer(Runbook.nodesOf(this), node);
   }
 
   @Override
@@ -323,7 +348,7 @@ public abstract class MachineCluster<N extends MachineNode>
 
   @Override
   public Optional<NodeStatus> status(NodeId node, Duration timeout) {
-    return program.status(node, table.ports(node), timeout);
+    return program.status(access(node), timeout);
   }
 
   @Override
@@ -367,7 +392,6 @@ public abstract class MachineCluster<N extends MachineNode>
 
   /// Returns the address at which this process reaches a port of `node` without a proxy. The peer
   /// port of a container is not published, so its address is valid only inside the network.
-  @Override
   public final Address directAddress(NodeId node, String port) {
     return table.address(node, port);
   }
@@ -449,9 +473,19 @@ public abstract class MachineCluster<N extends MachineNode>
     }
 
     @Override
-    public void run(Function<NodeSetup, List<String>> command, Duration timeout)
+    public String run(Function<NodeSetup, List<String>> command, Duration timeout)
         throws IOException {
-      cluster.execute(node, command.apply(this), timeout);
+      return cluster.execute(node, command.apply(this), timeout);
+    }
+
+    @Override
+    public boolean isRunning() {
+      return cluster.table.isRunning(node);
+    }
+
+    @Override
+    public Optional<String> lastLine(Pattern pattern) throws IOException {
+      return cluster.liveLog(node).lastLine(pattern);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package dev.labrys.cluster.membership;
 
-import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Runbook;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +19,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class Rejoins {
   /// The cluster operations that removing and adding a node require.
   public interface Host extends Cluster {
-    /// Returns the address at which this process reaches a port of a node, regardless of faults.
-    Address directAddress(NodeId node, String port);
-
     /// Notes that the next exit of a node is not unexpected.
     void expectExit(NodeId node);
 
@@ -63,9 +60,7 @@ public final class Rejoins {
         .capabilities()
         .require(learners.isEmpty() ? Capability.CHANGE_MEMBERS : Capability.DEMOTE_VOTERS);
     if (!areNeeded(program)) {
-      return program
-          .as(Program.Admin.class)
-          .members(cluster.nodes(), cluster::directAddress, members);
+      return program.as(Program.Admin.class).members(Runbook.nodesOf(cluster), members);
     }
     for (NodeId node : cluster.nodes()) {
       if (!members.contains(node) && !isAbsent(node)) {
@@ -95,7 +90,7 @@ public final class Rejoins {
         absent.put(node, Stage.STARTED);
       }
       if (absent.containsKey(node)) {
-        program.as(Program.Rejoining.class).promote(cluster.nodes(), cluster::directAddress, node);
+        program.as(Program.Rejoining.class).promote(Runbook.nodesOf(cluster), node);
         absent.remove(node);
       }
     }
@@ -105,8 +100,6 @@ public final class Rejoins {
   private boolean request(Host cluster, Set<NodeId> joining) throws IOException {
     SortedSet<NodeId> members = new TreeSet<>(cluster.nodes());
     members.removeIf(node -> isAbsent(node) && !joining.contains(node));
-    return program
-        .as(Program.Admin.class)
-        .members(cluster.nodes(), cluster::directAddress, members);
+    return program.as(Program.Admin.class).members(Runbook.nodesOf(cluster), members);
   }
 }

@@ -18,7 +18,7 @@ import java.util.function.Function;
 /// Each node has a private `/etc/hosts`, which maps `n2` to a loopback address dedicated to that
 /// node's link to n2. The proxy listens there on the same port as n2 itself, so `n2:15002` works
 /// everywhere.
-final class HostNames {
+public final class HostNames {
 
   /// Mounts the hosts file, after unmounting the disks of all other nodes of any run. A disk that
   /// is still mounted in this namespace could not simulate a power loss.
@@ -88,14 +88,18 @@ final class HostNames {
     }
   }
 
-  /// Wraps `command` so that it runs with the hosts file of `viewer`. Unmounts on the host
-  /// propagate into its namespace.
   List<String> wrap(NodeId viewer, List<String> command) {
+    return wrap(file(viewer), command);
+  }
+
+  /// Wraps `command` so that it has the file `hosts` as `/etc/hosts`. Unmounts on the host
+  /// propagate into its namespace.
+  public static List<String> wrap(Path hosts, List<String> command) {
     List<String> wrapped = new ArrayList<>(List.of("unshare", "--mount", "--propagation", "slave"));
     if (!System.getProperty("user.name").equals("root")) {
       wrapped.add("--map-root-user");
     }
-    wrapped.addAll(List.of("--", "/bin/sh", "-c", MOUNT_SCRIPT, "hosts", file(viewer).toString()));
+    wrapped.addAll(List.of("--", "/bin/sh", "-c", MOUNT_SCRIPT, "hosts", hosts.toString()));
     wrapped.addAll(command);
     return wrapped;
   }

@@ -12,7 +12,6 @@ import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.UnexpectedExit;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -123,13 +122,13 @@ final class NodeProcess implements MachineNode {
 
   /// Runs a command with the node's environment. It does not run in the data folder, which it would
   /// keep from being unmounted.
-  void execute(List<String> command, Duration timeout) throws IOException {
+  String execute(List<String> command, Duration timeout) throws IOException {
     try {
-      new ExternalCommand(guarded(command).directory(folder.toFile()))
+      return new ExternalCommand(guarded(command).directory(folder.toFile()))
           .keepInputOpen()
           .timeout(timeout)
           .interruptible()
-          .writeTo(OutputStream.nullOutputStream());
+          .output();
     } catch (ExternalCommand.FailedException e) {
       throw new IOException("the command %s: %s".formatted(e.reason(), e.lastOutput()), e);
     }

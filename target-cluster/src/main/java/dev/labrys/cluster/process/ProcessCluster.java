@@ -85,10 +85,8 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
         options.nodes().forEach(node -> allocate(node, LOOPBACK, ports));
         if (program.needsCommonAddresses()) {
           HostNames created = new HostNames(options.folder(), options.nodes());
-          for (String port : program.ports()) {
-            if (!port.equals(Program.CLIENT_PORT)) {
-              created.connect(options.links(), node -> directAddress(node, port));
-            }
+          for (String port : program.peerPorts()) {
+            created.connect(options.links(), node -> directAddress(node, port));
           }
           hostNames = Optional.of(created);
         }
@@ -136,8 +134,8 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
   }
 
   @Override
-  protected void execute(NodeId node, List<String> command, Duration timeout) throws IOException {
-    node(node).execute(inNamespace(node, command), timeout);
+  protected String execute(NodeId node, List<String> command, Duration timeout) throws IOException {
+    return node(node).execute(inNamespace(node, command), timeout);
   }
 
   private List<String> inNamespace(NodeId node, List<String> command) {

@@ -11,6 +11,7 @@ import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.host.ShutdownCleanup;
@@ -310,7 +311,7 @@ public final class RunningCluster
   @Override
   public void transfer(NodeId node) throws IOException {
     capabilities.require(Capability.TRANSFER_LEADERSHIP);
-    program.as(Program.Admin.class).transfer(nodes(), (target, _) -> client(target), node);
+    program.as(Program.Admin.class).transfer(Runbook.nodesOf(this), node);
   }
 
   @Override
@@ -320,7 +321,8 @@ public final class RunningCluster
 
   @Override
   public Optional<NodeStatus> status(NodeId node, Duration timeout) {
-    Optional<NodeStatus> status = program.status(node, _ -> client(node), timeout);
+    Optional<NodeStatus> status =
+        program.status(new Runbook.RemoteNode(node, nodes(), client(node)), timeout);
     if (status.isPresent()) {
       nodesWithStatus.add(node);
     }

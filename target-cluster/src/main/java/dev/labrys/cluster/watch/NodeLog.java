@@ -4,14 +4,17 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// A size-limited file that collects the output of a node across restarts.
 ///
@@ -52,6 +55,11 @@ public final class NodeLog {
 
   private long removedBytes;
 
+  /// The end of the output that [#lastLine] has read, and its result.
+  private long scanned;
+
+  private Optional<String> lastLine = Optional.empty();
+
   /// @param crashMessages see [dev.labrys.cluster.Program#crashMessages]
   public NodeLog(Path file, List<String> crashMessages) {
     this.file = file;
@@ -66,6 +74,8 @@ public final class NodeLog {
   /// Records that the node is about to be started.
   public synchronized void begin(Readiness readiness) throws IOException {
     start = size();
+    scanned = start;
+    lastLine = Optional.empty();
     crashSinceStart = new Search(crashMessages, start);
     ready =
         new Search(
@@ -91,6 +101,22 @@ public final class NodeLog {
       crash.position = size();
     }
     return line;
+  }
+
+  /// See [dev.labrys.cluster.Runbook.Node#lastLine].
+  public synchronized Optional<String> lastLine(Pattern pattern) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      in.skipNBytes(scanned);
+      // This encoding has one character for each byte.
+      String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
+      int end = text.lastIndexOf('\n') + 1;
+      scanned += end;
+      text.substring(0, end)
+          .lines()
+          .filter(pattern.asPredicate())
+          .forEachOrdered(line -> lastLine = Optional.of(line));
+    }
+    return lastLine;
   }
 
   /// Returns the tail of the output since the last start, short enough for a message.
@@ -137,6 +163,7 @@ public final class NodeLog {
       log.truncate(tail + copied - trimEnd);
       removedBytes += trimEnd - tail;
       start = positionAfterTrim(start, trimEnd);
+      scanned = positionAfterTrim(scanned, trimEnd);
       for (Search search : searches) {
         search.position = positionAfterTrim(search.position, trimEnd);
       }

@@ -9,6 +9,7 @@ import dev.labrys.history.Operation;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -109,7 +110,7 @@ public record RunReport(
   public long failovers() {
     return leaderTerms.stream()
         .filter(term -> term.interval().fromNanos() < audit.fromNanos())
-        .mapToLong(LeaderTerm::term)
+        .map(term -> Map.entry(term.node(), term.term()))
         .distinct()
         .skip(1)
         .count();

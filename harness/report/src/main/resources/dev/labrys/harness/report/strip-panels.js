@@ -17,7 +17,7 @@ class LeaderPanel {
     board.clipped(this.top, this.height, () => {
       for (const { interval, lane } of this.placed) {
         const fill = board.palette["node" + ((Math.max(0, interval.index) % 7) + 1)];
-        const text = interval.node + " · term " + interval.term.toLocaleString("en");
+        const text = interval.node + (interval.term < 0 ? "" : " · term " + interval.term.toLocaleString("en"));
         stripBar(board, interval, this.top + lane * (STRIP + 2), STRIP, fill, text);
       }
     });

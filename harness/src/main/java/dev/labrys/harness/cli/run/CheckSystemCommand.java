@@ -69,6 +69,9 @@ import picocli.CommandLine.Parameters;
       "  # Check your own system",
       "  labrys systems check mystore/mystore.yaml",
       "",
+      "  # See what its placeholders expand to",
+      "  labrys systems check mystore/mystore.yaml --dry-run",
+      "",
       "  # Check the access to a running cluster",
       "  labrys systems check staging.yaml"
     })
@@ -108,6 +111,13 @@ public final class CheckSystemCommand implements Callable<Integer> {
               + " A deliberately broken configuration among them shows that tests can fail.")
   private boolean verifies;
 
+  @Option(
+      names = "--dry-run",
+      description =
+          "Instead, print the addresses, commands and files of each node. It builds the system, but"
+              + " starts nothing.")
+  private boolean isDryRun;
+
   public CheckSystemCommand(Terminal terminal, Drivers drivers) {
     this.terminal = terminal;
     this.drivers = drivers;
@@ -115,14 +125,18 @@ public final class CheckSystemCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (terminal.isClusterFile(system) && (verifies || isSimulated)) {
+    if (terminal.isClusterFile(system) && (verifies || isSimulated || isDryRun)) {
       throw CommandFailure.usage(
-          system + " describes a running cluster: omit --verify and --simulated");
+          system + " describes a running cluster: omit --verify, --simulated and --dry-run");
     }
     ClusterPlan plan =
         ClusterSelection.parse(Map.of("system", system), Map.of("set", settings), terminal.path(""))
             .plan(
                 tested -> isSimulated ? Deployment.SIMULATION : tested.defaultDeployment(), NODES);
+    if (isDryRun) {
+      terminal.print(drivers.describeStart(plan));
+      return ExitCode.SUCCESS.code();
+    }
     if (verifies) {
       if (plan.tested().controls().isEmpty()) {
         throw CommandFailure.usage(plan.system() + " has no entries under 'verify'");

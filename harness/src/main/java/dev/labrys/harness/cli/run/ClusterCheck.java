@@ -95,7 +95,10 @@ public final class ClusterCheck {
     return check
         .status()
         .map(reported ->
-            "%s term %d".formatted(reported.isLeader() ? "leads" : "follows in", reported.term()))
+            reported.hasTerm()
+                ? "%s term %d"
+                    .formatted(reported.isLeader() ? "leads" : "follows in", reported.term())
+                : reported.isLeader() ? "leads" : "follows")
         .orElse(check.problem().isEmpty() ? "accepts clients" : "FAILED");
   }
 }

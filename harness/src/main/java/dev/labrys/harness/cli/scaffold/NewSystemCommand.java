@@ -30,7 +30,9 @@ import picocli.CommandLine.Parameters;
       "  # Connect the library in this repository to the simulator",
       "  labrys systems new labrys --simulated",
       "  # Start from a server written in Go",
-      "  labrys systems new mystore --language go"
+      "  labrys systems new mystore --language go",
+      "  # Connect a server through its Python driver",
+      "  labrys systems new mystore --gateway"
     })
 public final class NewSystemCommand implements Callable<Integer> {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,40}");
@@ -62,6 +64,13 @@ public final class NewSystemCommand implements Callable<Integer> {
               + " Implies --simulated. Default: stepped.")
   private @Nullable NodeStyle style;
 
+  @Option(
+      names = "--gateway",
+      description =
+          "Create a gateway to an existing server with its own protocol, in python, go or java. You"
+              + " write only its handlers. For HTTP, you need none: see docs/how-to/http.md.")
+  private boolean isGateway;
+
   public NewSystemCommand(Terminal terminal) {
     this.terminal = terminal;
   }
@@ -80,7 +89,10 @@ public final class NewSystemCommand implements Callable<Integer> {
     Scaffold scaffold = new Scaffold(directory);
     String file = "%1$s/%1$s.yaml".formatted(name);
     String next;
-    if (isSimulated || style != null) {
+    if (isGateway) {
+      addGateway(scaffold);
+      next = "run " + file + " --nodes 3";
+    } else if (isSimulated || style != null) {
       addAdapter(
           scaffold, language(directory), Objects.requireNonNullElse(style, NodeStyle.STEPPED));
       next = "hunt " + file;
@@ -115,6 +127,26 @@ public final class NewSystemCommand implements Callable<Integer> {
       case PYTHON -> PythonScaffold.create(scaffold);
       case C -> scaffold.addTemplate("c", Map.of());
     }
+  }
+
+  private void addGateway(Scaffold scaffold) throws IOException {
+    Language chosen = Objects.requireNonNullElse(language, Language.PYTHON);
+    if (isSimulated || style != null || chosen == Language.C || chosen == Language.RUST) {
+      throw CommandFailure.usage(
+          "--gateway takes --language python, go or java, and neither --simulated nor --style");
+    }
+    String template = "templates/gateway/" + Choice.name(chosen);
+    scaffold.addTemplate(template, Map.of());
+    if (chosen == Language.GO) {
+      scaffold.add(
+          "gateway/gateway.go", scaffold.render("../systems/_build/gateway/gateway.go", Map.of()));
+    }
+    scaffold.add(
+        scaffold.name() + ".yaml",
+        scaffold.render(
+            "templates/gateway/system.yaml",
+            Map.of("COMMANDS", scaffold.render(template + ".txt", Map.of()))));
+    scaffold.note("Fill in 'start' in the system file, and the three handlers of the gateway.");
   }
 
   private static void addServer(Scaffold scaffold, Language language) throws IOException {

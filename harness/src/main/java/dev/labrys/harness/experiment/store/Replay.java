@@ -1,5 +1,6 @@
 package dev.labrys.harness.experiment.store;
 
+import dev.labrys.cluster.host.ShellWords;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.RunBudget;
 import java.nio.file.Files;
@@ -77,6 +78,6 @@ public record Replay(Experiment experiment, RunFolder folder) {
 
   /// Quotes a word for a shell if necessary.
   public static String quote(String word) {
-    return word.matches("[A-Za-z0-9=.,:_+/-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+    return ShellWords.quote(word);
   }
 }

@@ -9,6 +9,7 @@ import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.Access;
+import dev.labrys.history.record.NodeStatus;
 import dev.labrys.sdk.node.Summary;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,8 @@ record Wording(int nodes, boolean knowsRoles) {
       case Fact.Exit(String node) -> node + " is seen to have exited unexpectedly.";
       case Fact.Panic() -> "Then it crashes.";
       case Fact.Leader(String node, long term) ->
-          "%s is seen to lead term %d.".formatted(node, term);
+          "%s is seen to lead%s."
+              .formatted(node, term == NodeStatus.NO_TERM ? "" : " term " + term);
       case Fact.Loss(int node, String changes) ->
           "The power loss of n%d has undone %s.".formatted(node, shorten(changes));
       case Fact.Proven(Violation violation) ->

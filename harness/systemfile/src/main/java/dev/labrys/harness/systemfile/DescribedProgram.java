@@ -23,7 +23,7 @@ import dev.labrys.cluster.keyvalue.line.LineConnection;
 import dev.labrys.cluster.keyvalue.line.LineStatus;
 import dev.labrys.cluster.keyvalue.line.LineStore;
 import dev.labrys.cluster.watch.Readiness;
-import dev.labrys.harness.systemfile.artifacts.Memo;
+import dev.labrys.harness.systemfile.access.HttpProxies;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.ReplicaHash;
 import java.io.Closeable;
@@ -49,7 +49,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -71,25 +70,17 @@ final class DescribedProgram
   /// The minimum timeout of status requests with TLS, which may include a handshake.
   private static final Duration TLS_STATUS_TIMEOUT = Duration.ofMillis(600);
 
-  private static final String ADMIN_PORT = "admin";
-
   private final Recipe file;
   private final Builds builds;
   private final Launcher launcher;
   private final Runbook runbook;
   private final SystemSettings system;
-  private final Dialer dialer;
+  private final Endpoints endpoints;
 
   /// The values of the cluster-wide placeholders. Computed when the first node starts.
   private Map<String, List<String>> values = Map.of();
 
   private Optional<ClientFactory> clients = Optional.empty();
-
-  /// The gateway of each node.
-  private final Memo<NodeId, Gateway> gateways = new Memo<>();
-
-  /// Reused for status requests, because many servers start a thread for each connection.
-  private final Map<NodeId, LineConnection> idleConnections = new ConcurrentHashMap<>();
 
   /// The first malformed reply of each node to `status`.
   private final Map<NodeId, String> malformedStatuses = new ConcurrentSkipListMap<>();
@@ -105,6 +96,9 @@ final class DescribedProgram
   /// The nodes that have been launched.
   private final Map<NodeId, NodeSetup> setups = new ConcurrentHashMap<>();
 
+  /// The placeholders with which each was last launched.
+  private final Map<NodeId, Map<String, List<String>>> launched = new ConcurrentHashMap<>();
+
   /// The named fields in the latest status of each node.
   private final Map<NodeId, Map<String, String>> reported = new ConcurrentSkipListMap<>();
 
@@ -112,8 +106,7 @@ final class DescribedProgram
 
   /// @param system the values of all settings, and the key prefix and credentials of clients
   DescribedProgram(Launcher launcher, SystemSettings system, Dialer dialer) {
-    this.dialer = dialer;
-
+    this.endpoints = new Endpoints(launcher.file(), system, dialer);
     this.file = launcher.file();
     this.builds = launcher.builds();
     this.launcher = launcher;
@@ -131,10 +124,11 @@ final class DescribedProgram
 
   @Override
   public List<String> ports() {
-    List<String> ports = new ArrayList<>(List.of(PEER_PORT, CLIENT_PORT));
-    if (needsCommonAddresses()) {
-      ports.add(1, SECOND_PEER_PORT);
+    List<String> ports = new ArrayList<>(List.of(PEER_PORT));
+    if (!file.server().clientsUsePeerPort()) {
+      ports.add(CLIENT_PORT);
     }
+    ports.addAll(file.server().ports());
     if (Placeholder.ADMIN.names().anyMatch(file::nodesUse)) {
       ports.add(ADMIN_PORT);
     }
@@ -172,9 +166,13 @@ final class DescribedProgram
     values();
     Map<String, List<String>> placeholders = placeholders(setup);
     setups.put(setup.node(), setup);
+    launched.put(setup.node(), placeholders);
 
     return launcher.launch(
         placeholders,
+        setup.node().equals(setup.nodes().getFirst()) && !rejoined.containsKey(setup.node())
+            ? file.server().firstNode()
+            : file.server().otherNodes(),
         rejoined.containsKey(setup.node())
             ? file.admin().rejoin().orElseThrow().fill(placeholders)
             : List.of(),
@@ -186,6 +184,8 @@ final class DescribedProgram
     placeholders.put("events", List.of(setup.events().toString()));
     placeholders.put("data", List.of(setup.data().toString()));
     ports().forEach(port -> put(placeholders, port, setup.listen(port)));
+    put(placeholders, CLIENT_PORT, setup.listen(clientPort()));
+    put(placeholders, "client-proxy", setup.advertised(setup.node(), CLIENT_PORT));
     put(placeholders, "advertise", dial(setup, setup.node()));
     placeholders.put("rejoins", List.of(rejoinCounts.getOrDefault(setup.node(), 0).toString()));
     List<NodeId> members = rejoined.getOrDefault(setup.node(), setup.nodes());
@@ -228,13 +228,14 @@ final class DescribedProgram
       placeholders.put("number", List.of(Integer.toString(node.nodes().indexOf(node.id()) + 1)));
       placeholders.put(
           "nodes", List.of(String.join(" ", node.nodes().stream().map(NodeId::name).toList())));
+      for (String name : List.of("all", "advertise")) {
+        List<String> words =
+            launched.getOrDefault(node.id(), Map.of()).getOrDefault(name, List.of());
+        placeholders.put(name, List.of(String.join(" ", words)));
+      }
       placeholders.replace(Releases.VERSION, List.of(launcher.releases().version(node.release())));
       try {
-        send(
-            node.id(),
-            node::address,
-            call.template().text(placeholders).strip(),
-            runbook.timeout());
+        send(node, call.template().text(placeholders).strip(), runbook.timeout());
       } catch (NotDoneException e) {
         throw new Runbook.RefusedException(e);
       }
@@ -259,9 +260,8 @@ final class DescribedProgram
     values.put("id", List.of(node.name()));
     values.put("number", List.of(Integer.toString(setup.nodes().indexOf(node) + 1)));
     put(values, "dial", dial(setup, node));
-    if (needsCommonAddresses()) {
-      int second = setup.advertised(node, SECOND_PEER_PORT).port();
-      values.put("peer2-port", List.of(Integer.toString(second)));
+    for (String port : file.server().ports()) {
+      values.put(port + "-port", List.of(Integer.toString(setup.advertised(node, port).port())));
     }
     return values;
   }
@@ -298,25 +298,31 @@ final class DescribedProgram
   /// Returns the status of a node, or empty if the system does not report one or the node's gateway
   /// has not started yet.
   @Override
-  public Optional<NodeStatus> status(
-      NodeId node, Function<String, Address> ports, Duration timeout) {
-    if (hasJavaClient() && file.gateway().isEmpty()) {
-      return clients().status(ports.apply(CLIENT_PORT), system);
+  public Optional<NodeStatus> status(Runbook.Node node, Duration timeout) {
+    Optional<ServerFields.Leader> leader = file.server().leader();
+    if (leader.isEmpty() && hasJavaClient() && file.gateway().isEmpty()) {
+      return clients().status(node.address(CLIENT_PORT), system);
     }
+    boolean isTooShort =
+        system.credentials().tls().isPresent() && timeout.compareTo(TLS_STATUS_TIMEOUT) < 0;
+    Duration limit = isTooShort ? TLS_STATUS_TIMEOUT : timeout;
     try {
-      boolean isTooShort =
-          system.credentials().tls().isPresent() && timeout.compareTo(TLS_STATUS_TIMEOUT) < 0;
-      String reply = send(node, ports, "status", isTooShort ? TLS_STATUS_TIMEOUT : timeout);
+      if (leader.isPresent()) {
+        Map<String, List<String>> own =
+            launched.getOrDefault(node.id(), Map.of("id", List.of(node.id().name())));
+        return Optional.of(endpoints.role(leader.get(), node, own, limit));
+      }
+      String reply = send(node, "status", limit);
       Optional<NodeStatus> status = LineStatus.parse(reply);
       if (status.isEmpty()) {
         throw new MalformedReplyException(
             "%s answered 'ok %s' to 'status', which does not match '%s'"
-                .formatted(node, LineConnection.truncate(reply), LineStatus.SYNTAX));
+                .formatted(node.id(), LineConnection.truncate(reply), LineStatus.SYNTAX));
       }
-      reported.put(node, LineStatus.fields(reply));
+      reported.put(node.id(), LineStatus.fields(reply));
       return status;
     } catch (MalformedReplyException e) {
-      malformedStatuses.putIfAbsent(node, String.valueOf(e.getMessage()));
+      malformedStatuses.putIfAbsent(node.id(), String.valueOf(e.getMessage()));
       return Optional.empty();
     } catch (IOException _) {
       return Optional.empty();
@@ -333,29 +339,8 @@ final class DescribedProgram
     return file.nodesUse("events");
   }
 
-  private String send(
-      NodeId node, Function<String, Address> ports, String request, Duration timeout)
-      throws IOException {
-    Gateway gateway = gateways.find(node).orElse(null);
-    if (gateway == null && startsGateways()) {
-      throw new IOException("the gateway of %s has not started".formatted(node));
-    }
-    Address endpoint = gateway == null ? ports.apply(CLIENT_PORT) : gateway.address();
-    long deadline = dialer.ticker().nanos() + timeout.toNanos();
-    LineConnection connection = idleConnections.remove(node);
-    if (connection == null) {
-      connection = new LineConnection(node.name(), dialer.open(node.name(), endpoint, deadline));
-    }
-    boolean isKept = false;
-    try {
-      String reply = connection.send(request, deadline);
-      isKept = idleConnections.putIfAbsent(node, connection) == null;
-      return reply;
-    } finally {
-      if (!isKept) {
-        connection.close();
-      }
-    }
+  private String send(Runbook.Node node, String request, Duration timeout) throws IOException {
+    return endpoints.send(node.id(), node.address(CLIENT_PORT), request, timeout);
   }
 
   @Override
@@ -371,11 +356,14 @@ final class DescribedProgram
   }
 
   @Override
-  public void transfer(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId target)
-      throws IOException {
+  public void transfer(List<Runbook.Node> nodes, NodeId target) throws IOException {
     // The ID of a node changes when it rejoins.
-    Optional<NodeStatus> _ = status(target, port -> ports.apply(target, port), STATUS_TIMEOUT);
-    sendToLeader(nodes, ports, "transfer " + reported(target, "id").orElse(target.name()));
+    for (Runbook.Node node : nodes) {
+      if (node.id().equals(target)) {
+        Optional<NodeStatus> _ = status(node, STATUS_TIMEOUT);
+      }
+    }
+    sendToLeader(nodes, "transfer " + reported(target, "id").orElse(target.name()));
   }
 
   @Override
@@ -384,13 +372,12 @@ final class DescribedProgram
   }
 
   @Override
-  public boolean members(
-      List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, SortedSet<NodeId> members)
-      throws IOException {
+  public boolean members(List<Runbook.Node> nodes, SortedSet<NodeId> members) throws IOException {
+    List<NodeId> all = nodes.stream().map(Runbook.Node::id).toList();
     // A request may have taken effect even if it failed, so each is repeated until all succeed.
-    for (NodeId node : nodes) {
+    for (NodeId node : all) {
       if (members.contains(node) && removed.contains(node)) {
-        sendToLeader(nodes, ports, "add " + identity(node));
+        sendToLeader(nodes, "add " + identity(node));
         if (rejoinsEmpty()) {
           rejoined.put(node, List.copyOf(members));
           rejoinCounts.merge(node, 1, Integer::sum);
@@ -398,19 +385,18 @@ final class DescribedProgram
         removed.remove(node);
       }
     }
-    for (NodeId node : nodes) {
+    for (NodeId node : all) {
       if (!members.contains(node)) {
         removed.add(node);
-        sendToLeader(nodes, ports, "remove " + identity(node));
+        sendToLeader(nodes, "remove " + identity(node));
       }
     }
     return true;
   }
 
   @Override
-  public void promote(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId node)
-      throws IOException {
-    sendToLeader(nodes, ports, "promote " + identity(node));
+  public void promote(List<Runbook.Node> nodes, NodeId node) throws IOException {
+    sendToLeader(nodes, "promote " + identity(node));
   }
 
   /// Names a node in a membership request. A cluster forgets the address of one that rejoins empty.
@@ -443,31 +429,19 @@ final class DescribedProgram
     if (!file.admin().requests().contains(Administration.Request.PREFIX)) {
       return false;
     }
-    Address endpoint = endpoint(node, client);
-    send(node, _ -> endpoint, verb + " " + system.keyPrefix(), PREFIX_TIMEOUT);
+    startGateways(new TreeMap<>(Map.of(node, client)));
+    endpoints.send(node, client, verb + " " + system.keyPrefix(), PREFIX_TIMEOUT);
     return true;
   }
 
-  private void sendToLeader(
-      List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, String request)
-      throws IOException {
-    TreeMap<Long, NodeId> leaders = new TreeMap<>();
-    for (NodeId node : nodes) {
-      status(node, port -> ports.apply(node, port), STATUS_TIMEOUT)
-          .filter(NodeStatus::isLeader)
-          .ifPresent(status -> leaders.put(status.term(), node));
-    }
-    if (leaders.isEmpty()) {
-      throw new IOException("no leader among %s".formatted(nodes));
-    }
-    NodeId leader = leaders.lastEntry().getValue();
-    send(leader, port -> ports.apply(leader, port), request, ADMIN_TIMEOUT);
+  private void sendToLeader(List<Runbook.Node> nodes, String request) throws IOException {
+    send(leaderAmong(nodes), request, ADMIN_TIMEOUT);
   }
 
   @Override
   public void takeSnapshot(NodeId node, Function<String, Address> ports) throws IOException {
     try {
-      send(node, ports, "snapshot", STATUS_TIMEOUT);
+      endpoints.send(node, ports.apply(CLIENT_PORT), "snapshot", STATUS_TIMEOUT);
     } catch (NotDoneException | MalformedReplyException e) {
       throw e;
     } catch (IOException _) {
@@ -495,11 +469,12 @@ final class DescribedProgram
     if (hasJavaClient()) {
       return clients().client(nodes, routing, system);
     }
-    SequencedMap<String, Address> endpoints = new LinkedHashMap<>();
-    nodes.forEach((node, address) ->
-        endpoints.put(node.name(), gateways.find(node).map(Gateway::address).orElse(address)));
+    SequencedMap<String, Address> addresses = new LinkedHashMap<>();
+    nodes.forEach((node, own) -> addresses.put(node.name(), endpoints.of(node, own)));
     return new LineClient(
-        new LineStore(dialer, endpoints, routing), system.keyPrefix(), file.operations());
+        new LineStore(endpoints.dialer(), addresses, routing),
+        system.keyPrefix(),
+        file.operations());
   }
 
   @Override
@@ -512,8 +487,9 @@ final class DescribedProgram
   @Override
   public Client localClient(NodeId node, Address address) {
     startGateways(new TreeMap<>(Map.of(node, address)));
-    Address endpoint = gateways.find(node).map(Gateway::address).orElse(address);
-    return new KeyValueClient(LineStore.local(dialer, node.name(), endpoint), system.keyPrefix());
+    return new KeyValueClient(
+        LineStore.local(endpoints.dialer(), node.name(), endpoints.of(node, address)),
+        system.keyPrefix());
   }
 
   @Override
@@ -523,7 +499,9 @@ final class DescribedProgram
         || !file.admin().isAllowed(system.credentials())) {
       return Optional.empty();
     }
-    return Optional.of(LineStatus.parseHash(send(node, ports, "hash", ADMIN_TIMEOUT)));
+    return Optional.of(
+        LineStatus.parseHash(
+            endpoints.send(node, ports.apply(CLIENT_PORT), "hash", ADMIN_TIMEOUT)));
   }
 
   private synchronized ClientFactory clients() {
@@ -539,44 +517,48 @@ final class DescribedProgram
   private void startGateways(Map<NodeId, Address> nodes) {
     try {
       BestEffort.forEachInParallel(
-          nodes.entrySet().stream()
-              .filter(node -> startsGateways() && gateways.find(node.getKey()).isEmpty())
+          nodes.keySet().stream()
+              .filter(node -> endpoints.startsGateways() && !endpoints.hasGateway(node))
               .toList(),
-          node -> endpoint(node.getKey(), node.getValue()));
+          node ->
+              endpoints.startGateway(
+                  node,
+                  listen -> gatewayCommand(node, listen, nodes),
+                  gatewayHosts(node, nodes),
+                  runbook.timeout()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /// Returns the line protocol address of a node, starting its gateway if necessary.
-  private Address endpoint(NodeId node, Address address) throws IOException {
-    return startsGateways()
-        ? gateways
-            .get(
-                node,
-                () ->
-                    Gateway.start(
-                        listen -> gatewayCommand(node, listen, address),
-                        system.credentials(),
-                        runbook.timeout()))
-            .address()
-        : address;
-  }
-
-  private boolean startsGateways() {
-    return file.gateway().isPresent() && system.deployment() != Deployment.SIMULATION;
+  /// A driver for the whole cluster may learn the names of the nodes. If clients use the peer port,
+  /// those names must lead to the proxies of the clients.
+  private Map<String, String> gatewayHosts(NodeId node, Map<NodeId, Address> clients) {
+    Map<String, String> hosts = new TreeMap<>();
+    NodeSetup setup = setups.get(node);
+    if (setup != null
+        && file.gateway().orElseThrow().has("cluster")
+        && setup.listen(clientPort()).host().equals(node.name())) {
+      clients.forEach((each, proxy) -> hosts.put(each.name(), proxy.host()));
+    }
+    return hosts;
   }
 
   @Override
   public Optional<List<String>> gateway(NodeSetup setup, Address listen) {
-    return file.gateway().map(_ -> gatewayCommand(setup.node(), listen, setup.listen(CLIENT_PORT)));
+    Map<NodeId, Address> clients = new TreeMap<>();
+    setup.nodes().forEach(node -> clients.put(node, setup.advertised(node, CLIENT_PORT)));
+    return file.gateway().map(_ -> gatewayCommand(setup.node(), listen, clients));
   }
 
-  private List<String> gatewayCommand(NodeId node, Address listen, Address client) {
+  /// @param clients the address at which clients reach each node
+  private List<String> gatewayCommand(NodeId node, Address listen, Map<NodeId, Address> clients) {
+    Address client = Objects.requireNonNull(clients.get(node));
     Optional<NodeSetup> setup = Optional.ofNullable(setups.get(node));
     Map<String, List<String>> placeholders = new HashMap<>(values());
     put(placeholders, "listen", listen);
     put(placeholders, "node", client);
+    placeholders.put("cluster", clients.values().stream().map(Address::toString).toList());
     put(placeholders, "direct", setup.map(own -> own.direct(CLIENT_PORT)).orElse(client));
     placeholders.put(
         "node-admin",
@@ -591,9 +573,7 @@ final class DescribedProgram
   /// Closes all connections and stops all gateways.
   @Override
   public synchronized void close() throws IOException {
-    idleConnections.values().forEach(LineConnection::close);
-    gateways.values().forEach(Gateway::close);
-
+    endpoints.close();
     proxies.close();
   }
 }

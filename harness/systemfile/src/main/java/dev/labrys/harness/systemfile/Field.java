@@ -85,8 +85,8 @@ public enum Field {
       "status",
       BOOLEAN,
       Scope.ALL,
-      "Whether nodes report their role and term. Hunts need this to time faults by"
-          + " elections."),
+      "Whether nodes answer the request [`status`](line-protocol.md#status). Without it or"
+          + " `leader`, faults can't aim at the leader."),
   WORKLOAD(
       "workload",
       STRING,
@@ -99,7 +99,7 @@ public enum Field {
       Scope.ALL,
       "What a server offers, if not just `key-value` (get, put and compare-and-set). Any other"
           + " entry is a model whose [operations](operations.md) it has itself, such as `watch`."
-          + " Hunts draw their workloads."),
+          + " Hunts draw their workloads. With `http`, the default is what it maps."),
   JAVA(
       "java",
       STRING,
@@ -210,6 +210,35 @@ public enum Field {
           + " listen on exactly `{peer}`. It requires Linux, and for processes root or user"
           + " namespaces. `ip`: all use the same IP address, which implies `--links kernel`."
           + " `http-proxy`: all use the same address, speak plain HTTP, and honor `HTTP_PROXY`."),
+  PORTS(
+      "ports",
+      LIST,
+      Scope.SERVERS,
+      "The names of further ports for peers, each behind the proxies. `[election]` adds the"
+          + " placeholder `{election-port}` to `start` and `member-format`; its host is that of"
+          + " `{peer}`. It requires `addresses: common` or `ip`."),
+  CLIENT_PORT(
+      "client-port",
+      STRING.orElse("own"),
+      Scope.SERVERS,
+      "`peer` if clients and peers share one port. `{client}` is then `{peer}`, and each still has"
+          + " its own proxy."),
+  INIT(
+      "init",
+      COMMAND,
+      Scope.SERVERS,
+      "Prepares `{data}` before each start at which it is empty, with the placeholders and the"
+          + " environment of `start`. Meanwhile the directory has the file `.labrys-init`. An image"
+          + " needs `sh`, `ls`, `find`, `rm` and `sync`."),
+  FIRST_NODE(
+      "first-node",
+      FIELDS,
+      Scope.SERVERS,
+      "What differs for `n1`, unless it has rejoined without its data."),
+  FIRST_NODE_INIT("first-node.init", COMMAND, Scope.SERVERS, "Replaces `init`."),
+  FIRST_NODE_ARGUMENTS(
+      "first-node.arguments", COMMAND, Scope.SERVERS, "Follow those of `start`, at every start."),
+  OTHER_NODES("other-nodes", FIELDS, Scope.SERVERS, "Like `first-node`."),
   READY(
       "ready",
       STRING,
@@ -236,6 +265,46 @@ public enum Field {
       "The node has installed another node's snapshot."),
   LOG_PATTERNS_COMPACTION(
       "log-patterns.compaction", STRING, Scope.SERVERS, "It has compacted its log."),
+  HTTP(
+      "http",
+      MAP,
+      Scope.SERVERS,
+      "[The HTTP request](http.md) for each request of the line protocol, instead of a gateway."),
+  LEADER(
+      "leader",
+      FIELDS,
+      Scope.SERVERS,
+      "[Finds the leader](line-protocol.md#leaders-without-status) of a server without `status`, by"
+          + " one of `url`, `run` and `log`. Patterns are regular expressions."),
+  LEADER_URL(
+      "leader.url",
+      STRING,
+      Scope.SERVERS,
+      "A path on the client port, or `{admin}` and a path. The text is the status code of a GET, a"
+          + " space, and the body."),
+  LEADER_RUN(
+      "leader.run", COMMAND, Scope.SERVERS, "A command as in `setup.run`. The text is its output."),
+  LEADER_IS(
+      "leader.is",
+      STRING,
+      Scope.SERVERS,
+      "A pattern that is in the text of `url` or `run` only if that node leads. It may have the"
+          + " placeholders of `start`."),
+  LEADER_LOG(
+      "leader.log",
+      STRING,
+      Scope.SERVERS,
+      "Such a pattern for the line that a node prints when it becomes the leader."),
+  LEADER_UNTIL(
+      "leader.until",
+      STRING,
+      Scope.SERVERS,
+      "With `log`, one for any other line that ends its leadership."),
+  LEADER_TERM(
+      "leader.term",
+      STRING,
+      Scope.SERVERS,
+      "A pattern whose group is the term in that text or line, if there is one."),
   GATEWAY(
       "gateway",
       COMMAND,
@@ -255,9 +324,9 @@ public enum Field {
       "credentials",
       LIST.among(Credentials.Kind.class),
       Scope.SERVERS,
-      "The credentials of a cluster file that the gateway reads from its environment."
-          + " `tls`: `LABRYS_TLS`, `LABRYS_TLS_CA`, `LABRYS_TLS_CERT`, `LABRYS_TLS_KEY`."
-          + " `server-name`: `LABRYS_TLS_SERVER_NAME`. `password`: `LABRYS_USER`,"
+      "The credentials of a cluster file that `http` uses, or the gateway reads from its"
+          + " environment. `tls`: `LABRYS_TLS`, `LABRYS_TLS_CA`, `LABRYS_TLS_CERT`,"
+          + " `LABRYS_TLS_KEY`. `server-name`: `LABRYS_TLS_SERVER_NAME`. `password`: `LABRYS_USER`,"
           + " `LABRYS_PASSWORD`."),
   ADMIN(
       "admin",
@@ -310,7 +379,8 @@ public enum Field {
       STRING,
       Scope.SERVERS,
       "A request of the line protocol, which must be answered with `ok`. It may use settings,"
-          + " `{id}`, `{number}` and `{nodes}`."),
+          + " `{id}`, `{number}`, `{advertise}`, `{all}`, and `{nodes}`, which is the names of all"
+          + " nodes, separated by spaces."),
   SETUP_RUN(
       "setup.run",
       COMMAND,

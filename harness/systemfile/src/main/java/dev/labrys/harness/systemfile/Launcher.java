@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Provides each release of a server on this machine, and fills in the templates that start it.
@@ -167,7 +168,10 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
   /// @param arguments follow those of `start`
   /// @param variables precede those of `environment`
   Launch launch(
-      Map<String, List<String>> values, List<String> arguments, Map<String, String> variables) {
+      Map<String, List<String>> values,
+      ServerFields.Start start,
+      List<String> arguments,
+      Map<String, String> variables) {
     List<String> unset = unset();
     SortedMap<String, String> environment = new TreeMap<>(variables);
     if (isLocal()) {
@@ -180,7 +184,13 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
             environment.put(name, value.text(values));
           }
         });
-    List<String> command = new ArrayList<>(file.start().orElseThrow().without(unset).fill(values));
+    Function<Template, List<String>> fill = template -> template.without(unset).fill(values);
+    List<String> command =
+        new ArrayList<>(
+            start.command(
+                fill.apply(file.start().orElseThrow()),
+                fill,
+                Objects.requireNonNull(values.get("data")).getFirst()));
     command.addAll(arguments);
     Map<String, String> files = new HashMap<>(file.operator().templates());
     files.replaceAll((_, text) -> Template.fillText(text, values));

@@ -125,7 +125,13 @@ record OperatorFields(
         isRequest
             ? Template.parse(
                 new Yaml.Sequence(yaml.line(), List.of(yaml)),
-                templates.with("id").with("number").with("nodes").settings())
+                templates
+                    .with("id")
+                    .with("number")
+                    .with("nodes")
+                    .with("all")
+                    .with("advertise")
+                    .settings())
             : templates.parse(yaml, Field.START),
         isRequest);
   }

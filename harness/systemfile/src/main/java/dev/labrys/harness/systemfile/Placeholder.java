@@ -29,9 +29,6 @@ public enum Placeholder {
   REPORT(Group.COVERAGE, "The directory for the coverage report."),
   ID(Group.IDENTITY, "The name of the node, such as `n2`."),
   NUMBER(Group.IDENTITY, "The number of the node, such as `2`."),
-  PEER2_PORT(
-      Group.IDENTITY,
-      "A second port for peers. It requires `addresses: common`; with `ip`, use any fixed port."),
   DATA(
       Group.NODE,
       "The node's data directory, which survives restarts. In your image, it is always `/data`."),
@@ -41,6 +38,10 @@ public enum Placeholder {
       "A file to which the node may write its events, so that Raft's invariants are" + " checked."),
   PEER(Group.NODE, "The address on which the node listens for peers."),
   CLIENT(Group.NODE, "The address on which the node listens for clients."),
+  CLIENT_PROXY(
+      Group.NODE,
+      "The address at which clients reach the node, through its proxy. Advertise it to drivers that"
+          + " learn addresses from the servers."),
   ADMIN(Group.NODE, "A further address on which the node may listen, without faults."),
   ADVERTISE(Group.NODE, "The node's own `{dial}`."),
   REJOINS(
@@ -55,6 +56,11 @@ public enum Placeholder {
   NODE(Group.GATEWAY, "The client address of the gateway's node."),
   DIRECT(
       Group.GATEWAY, "Like `{node}`, but without network faults: for status and admin requests."),
+  CLUSTER(
+      Group.GATEWAY,
+      "The `{node}` of all nodes, for [a driver that finds the"
+          + " leader](line-protocol.md#drivers-for-a-whole-cluster): separate arguments, or a"
+          + " comma-separated list within an argument."),
   NODE_ADMIN(Group.GATEWAY, "The node's `{admin}`; empty for a cluster file.");
 
   /// Placeholders that the same fields accept.
@@ -99,7 +105,7 @@ public enum Placeholder {
   }
 
   private static final Set<Placeholder> ADDRESSES =
-      Set.of(PEER, CLIENT, ADMIN, DIAL, LISTEN, NODE, DIRECT);
+      Set.of(PEER, CLIENT, CLIENT_PROXY, ADMIN, DIAL, LISTEN, NODE, DIRECT);
 
   private final Group group;
   private final String description;
@@ -107,6 +113,10 @@ public enum Placeholder {
   Placeholder(Group group, String description) {
     this.group = group;
     this.description = description;
+  }
+
+  static boolean isBuiltIn(String name) {
+    return Stream.of(values()).flatMap(Placeholder::names).anyMatch(name::equals);
   }
 
   boolean isAcceptedBy(Field field) {

@@ -61,11 +61,18 @@ record Preparation(
     });
   }
 
-  static Optional<Path> find(String program) {
+  /// Returns the directories of the `PATH`.
+  static List<Path> searchPath() {
     String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
     return Pattern.compile(Pattern.quote(File.pathSeparator))
         .splitAsStream(path)
-        .map(folder -> Path.of(folder).resolve(program).toAbsolutePath())
+        .map(folder -> Path.of(folder).toAbsolutePath())
+        .toList();
+  }
+
+  static Optional<Path> find(String program) {
+    return searchPath().stream()
+        .map(folder -> folder.resolve(program))
         .filter(Files::isExecutable)
         .findFirst();
   }

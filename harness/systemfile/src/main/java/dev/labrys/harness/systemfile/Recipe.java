@@ -24,6 +24,7 @@ record Recipe(
     DriverName driver,
     DeclaredSettings settings,
     OperatorFields operator,
+    ServerFields server,
     Operations operations,
     Preparation preparation,
     Optional<Library> library,
@@ -109,7 +110,11 @@ record Recipe(
 
   /// Returns whether the commands, the environment or the files of a node have a placeholder.
   boolean nodesUse(String placeholder) {
-    return Stream.of(start.stream(), environment.values().stream(), operator.nodeTemplates())
+    return Stream.of(
+            start.stream(),
+            environment.values().stream(),
+            operator.nodeTemplates(),
+            server.nodeTemplates())
         .flatMap(templates -> templates)
         .anyMatch(template -> template.has(placeholder));
   }

@@ -2,17 +2,14 @@ package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.host.UserCache;
 import dev.labrys.cluster.keyvalue.line.Dialer;
+import dev.labrys.harness.systemfile.access.StartProbe;
 import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.history.Seed;
-import dev.labrys.history.record.node.AdapterException;
-import dev.labrys.history.record.node.LimitException;
 import dev.labrys.history.record.node.Observer;
 import dev.labrys.sdk.node.Feature;
-import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.Simulation;
 import dev.labrys.simulator.api.NotSimulatedException;
@@ -24,11 +21,11 @@ import dev.labrys.simulator.linux.Installation;
 import dev.labrys.simulator.os.file.Durability;
 import dev.labrys.simulator.os.file.Volume;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,7 +39,6 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.CRC32;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /// A system file's `start` command and gateway on the simulated Linux.
@@ -103,15 +99,26 @@ record SimulatedBinaries(
     String temporary = Volume.TEMPORARY_FOLDER.toString();
     Stream<String> needed =
         Stream.concat(
-            system.recipe().preparation().programs().keySet().stream().sorted(),
-            Stream.of(system.recipe().start(), system.recipe().gateway())
-                .flatMap(Optional::stream)
+            system.recipe().preparation().programs().keySet().stream(),
+            Stream.of(
+                    system.recipe().start().stream(),
+                    system.recipe().gateway().stream(),
+                    system.recipe().server().commands())
+                .flatMap(commands -> commands)
                 .map(command -> command.words().getFirst()));
+    Set<Path> folders =
+        needed
+            .flatMap(name -> Preparation.find(name).stream())
+            .map(program -> program.resolveSibling(""))
+            .collect(Collectors.toSet());
+    // The order of the user's PATH decides which of two programs with one name runs.
+    List<Path> order = Preparation.searchPath();
     String path =
         Stream.concat(
-                needed
-                    .flatMap(name -> Preparation.find(name).stream())
-                    .map(program -> String.valueOf(program.getParent())),
+                folders.stream()
+                    .sorted(
+                        Comparator.<Path>comparingInt(order::indexOf).thenComparing(Path::toString))
+                    .map(Path::toString),
                 Stream.of("/usr/local/bin", "/usr/bin", "/bin"))
             .distinct()
             .collect(Collectors.joining(":"));
@@ -151,20 +158,8 @@ record SimulatedBinaries(
           SequencedMap<Path, Path> mounts = new LinkedHashMap<>();
           mounts.put(Path.of("/labrys-build"), build);
           mounts.put(Path.of("/labrys-cache"), UserCache.folder());
-          Traits first =
-              new Traits(
-                  new Installation(stub, mounts, system.recipe().refusedCalls()),
-                  EnumSet.of(Feature.PROCESS, Feature.UNORDERED),
-                  Set.of(),
-                  describe(programs));
-          try {
-            return new SimulatedBinaries(system, launcher, chosen, probes, Optional.of(first))
-                .probe();
-          } catch (IOException | AdapterException | LimitException e) {
-            throw new SystemMissingException(
-                "%s does not start in simulation (see docs/how-to/binaries.md): %s"
-                    .formatted(system.name(), e.getMessage()));
-          }
+          return probe(
+              new Installation(stub, mounts, system.recipe().refusedCalls()), describe(programs));
         });
   }
 
@@ -182,11 +177,21 @@ record SimulatedBinaries(
   }
 
   /// Starts a cluster twice, to see that it can start, and that it does the same each time.
-  private Traits probe() throws IOException {
-    Traits found =
-        new Traits(traits().installation, EnumSet.copyOf(features()), new HashSet<>(), version());
-    long first = startCluster(found);
-    if (startCluster(found) != first) {
+  private Traits probe(Installation installation, String version) throws IOException {
+    Set<Feature> features = EnumSet.of(Feature.PROCESS, Feature.UNORDERED);
+    Traits found = new Traits(installation, EnumSet.copyOf(features), new HashSet<>(), version);
+    StartProbe probe = new StartProbe(system.name());
+    SimulatedBinaries provisional =
+        new SimulatedBinaries(
+            system,
+            launcher,
+            chosen,
+            probes,
+            Optional.of(
+                new Traits(
+                    installation.collecting(probe.missingCalls()), features, Set.of(), version)));
+    long first = probe.perform(observer -> provisional.startCluster(found, observer));
+    if (probe.perform(observer -> provisional.startCluster(found, observer)) != first) {
       found.features.add(Feature.INEXACT);
       System.err.printf(
           "labrys: warning: two starts of %s with one seed differ, so its runs don't replay"
@@ -197,32 +202,17 @@ record SimulatedBinaries(
     return found;
   }
 
-  /// Adds to the features and gaps that are `found`, and returns a checksum of all outputs.
-  private long startCluster(Traits found) throws IOException {
+  /// Adds to the features and gaps that are `found`.
+  private void startCluster(Traits found, Observer observer) throws IOException {
     int size = system.clusterSizes().stream().findFirst().orElse(PROBE_NODES);
-    CRC32 checksum = new CRC32();
     try (Simulation simulation = new Simulation(this, size, size, new Seed(0));
         BinaryCluster cluster = new BinaryCluster(simulation, new SimCluster(simulation), this)) {
-      simulation.observe(
-          new Observer() {
-            @Override
-            public void output(long nanos, int node, Output output) {
-              checksum.update(
-                  switch (output) {
-                    case Output.Send send -> send.data();
-                    case Output.Append write -> write.data();
-                    case Output.Print _, Output.SetTimer _ ->
-                        output.toString().getBytes(StandardCharsets.UTF_8);
-                    default -> new byte[0];
-                  });
-            }
-          });
+      simulation.observe(observer);
       cluster.start();
       simulation.run(PROBE_NANOS);
       BinaryNodes nodes = (BinaryNodes) simulation.processes().orElseThrow();
       found.features.addAll(nodes.declaredFeatures());
       found.gaps.addAll(nodes.gaps());
     }
-    return checksum.getValue();
   }
 }

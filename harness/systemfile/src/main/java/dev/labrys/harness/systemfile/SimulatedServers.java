@@ -107,7 +107,7 @@ record SimulatedServers(
         new Placement(
             NodeId.numbered(node),
             members.stream().map(NodeId::numbered).toList(),
-            program.needsCommonAddresses(),
+            program,
             Release.OLDER));
   }
 

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Parses system files. [Field] describes their fields.
 final class SystemFile {
@@ -60,7 +59,7 @@ final class SystemFile {
             .orElseGet(() -> defaultWorkload(recipe.operations())),
         YamlFields.text(fields.required(Field.FAULTS.key())),
         YamlFields.isTrue(fields.required(Field.PREFER_SIMULATION.key())),
-        YamlFields.isTrue(fields.required(Field.STATUS.key())),
+        YamlFields.isTrue(fields.required(Field.STATUS.key())) || has(fields, Field.LEADER),
         fields.optional(Field.FRAMING.key(), YamlFields::text),
         Set.copyOf(fields.items(Field.CREDENTIALS.key(), yaml -> credential(yaml, recipe))),
         new LogPatterns(
@@ -87,9 +86,14 @@ final class SystemFile {
     Recipe.Addresses addresses =
         constant(Recipe.Addresses.class, fields.required(Field.ADDRESSES.key()));
     TemplateParser plain =
-        new TemplateParser(Set.copyOf(settings.names()), library.isPresent(), addresses);
+        new TemplateParser(
+            Set.copyOf(settings.names()),
+            library.isPresent(),
+            ServerFields.portNames(fields, addresses));
     TemplateParser templates = has(fields, Field.PROGRAM) ? plain.with(Launcher.PROGRAM) : plain;
     Recipe.DriverName driver = driver(fields, templates);
+    ServerFields server = ServerFields.parse(fields, templates);
+    List<String> operations = fields.items(Field.OPERATIONS.key(), YamlFields::text);
     return new Recipe(
         file,
         Inheritance.base(fields),
@@ -97,7 +101,8 @@ final class SystemFile {
         driver,
         settings,
         OperatorFields.parse(fields, templates, settings),
-        Operations.of(fields.items(Field.OPERATIONS.key(), YamlFields::text)),
+        server,
+        Operations.of(operations.isEmpty() ? server.http().operations() : operations),
         new Preparation(
             fields.map(Field.NEEDS.key(), YamlFields::text),
             fields.optional(Field.VENDOR_SDK.key(), yaml -> constant(VendoredSdk.class, yaml)),
@@ -146,13 +151,18 @@ final class SystemFile {
     if (driver == Recipe.DriverName.BUILT_IN && has(fields, Field.START)) {
       throw name.error("'driver: built-in' ignores 'start'; use 'driver: binary'");
     }
-    if (driver == Recipe.DriverName.JVM
-        && (!JavaCommand.isJava(templates.required(fields, Field.START).words().getFirst())
-            || Stream.of(Field.GATEWAY, Field.CLIENT, Field.TEMPLATES, Field.SETUP)
-                .anyMatch(field -> has(fields, field)))) {
-      throw name.error(
-          "'driver: jvm' requires a 'start' that runs 'java' directly, and no 'gateway', 'client',"
-              + " 'templates' or 'setup'; use 'driver: binary'");
+    if (driver == Recipe.DriverName.JVM) {
+      if (!JavaCommand.isJava(templates.required(fields, Field.START).words().getFirst())) {
+        throw name.error(
+            "'driver: jvm' requires a 'start' that runs 'java' directly; use 'driver: binary'");
+      }
+      for (Field field : List.of(Field.GATEWAY, Field.CLIENT, Field.HTTP, Field.LEADER, Field.TEMPLATES, Field.SETUP, Field.INIT)) {
+        if (has(fields, field)) {
+          throw fields
+              .required(field.key())
+              .error("'driver: jvm' does not support '%s'; use 'driver: binary'".formatted(field));
+        }
+      }
     }
     return driver;
   }
@@ -168,13 +178,12 @@ final class SystemFile {
   }
 
   private static DeclaredSettings settings(YamlFields fields) {
-    List<String> reserved = Stream.of(Placeholder.values()).flatMap(Placeholder::names).toList();
     List<Setting> all = new ArrayList<>();
     fields
         .map(Field.SETTINGS.key(), yaml -> yaml)
         .forEach((name, yaml) -> {
           if (!NAME.matcher(name).matches()
-              || reserved.contains(name)
+              || Placeholder.isBuiltIn(name)
               || name.equals(HuntFields.DEPLOY)) {
             throw yaml.error("setting name '%s' is invalid or reserved".formatted(name));
           }
@@ -224,8 +233,10 @@ final class SystemFile {
   }
 
   private static Credentials.Kind credential(Yaml yaml, Recipe recipe) {
-    if (recipe.gateway().isEmpty() && recipe.client().isEmpty()) {
-      throw yaml.error("'credentials' requires a 'gateway' or a 'client'");
+    if (recipe.gateway().isEmpty()
+        && recipe.client().isEmpty()
+        && !recipe.server().http().hasRequests()) {
+      throw yaml.error("'credentials' requires 'http', a 'gateway' or a 'client'");
     }
     return constant(Credentials.Kind.class, yaml);
   }

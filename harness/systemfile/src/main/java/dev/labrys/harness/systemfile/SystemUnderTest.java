@@ -122,6 +122,16 @@ public record SystemUnderTest(
     return recipe.gateway().isPresent();
   }
 
+  /// Returns whether its requests are mapped to HTTP by the system file.
+  public boolean mapsHttp() {
+    return recipe.server().http().hasRequests();
+  }
+
+  /// Returns whether all nodes know a peer by the same address, which is its own.
+  public boolean needsOwnAddresses() {
+    return needsIpAddresses() || recipe.addresses() == Recipe.Addresses.COMMON;
+  }
+
   /// Returns the maximum election timeout.
   public Duration electionTimeout(Settings chosen) {
     return timeout.with(resolve(chosen));

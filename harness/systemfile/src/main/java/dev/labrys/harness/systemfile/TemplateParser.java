@@ -9,12 +9,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Parses the templates of one system file, each with the placeholders that its field accepts.
-record TemplateParser(Set<String> settings, boolean hasLibrary, Recipe.Addresses addresses) {
+///
+/// @param ports the names in the field `ports`
+record TemplateParser(Set<String> settings, boolean hasLibrary, List<String> ports) {
   /// Returns a parser that also accepts `placeholder` wherever it accepts settings.
   TemplateParser with(String placeholder) {
     Set<String> names = new HashSet<>(settings);
     names.add(placeholder);
-    return new TemplateParser(names, hasLibrary, addresses);
+    return new TemplateParser(names, hasLibrary, ports);
   }
 
   Template required(YamlFields fields, Field field) {
@@ -34,9 +36,11 @@ record TemplateParser(Set<String> settings, boolean hasLibrary, Recipe.Addresses
     Stream.of(Placeholder.values())
         .filter(each -> each.isAcceptedBy(field))
         .filter(each -> each != Placeholder.LIBRARY_VERSION || hasLibrary)
-        .filter(each -> each != Placeholder.PEER2_PORT || addresses == Recipe.Addresses.COMMON)
         .flatMap(Placeholder::names)
         .forEach(names::add);
+    if (Placeholder.ID.isAcceptedBy(field)) {
+      ports.forEach(port -> names.add(port + "-port"));
+    }
     return Template.parse(yaml, names);
   }
 }

@@ -14,6 +14,7 @@ import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.credentials.Tls;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.keyvalue.line.LineConnection;
+import dev.labrys.harness.systemfile.access.Gateway;
 import dev.labrys.history.record.NodeStatus;
 import java.io.Closeable;
 import java.io.IOException;
@@ -76,7 +77,7 @@ final class GatewayTest {
   @Test
   void gatewayServesUntilItIsClosed() throws IOException {
     Gateway gateway =
-        Gateway.start(GatewayTest::command, Credentials.NONE, Runbook.DEFAULT_TIMEOUT);
+        Gateway.start(GatewayTest::command, Map.of(), Credentials.NONE, Runbook.DEFAULT_TIMEOUT);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
     try (LineConnection client = LineConnection.open("n1", gateway.address(), deadline)) {
       assertThat(client.send("status", deadline)).isEqualTo("leader 5");
@@ -107,7 +108,8 @@ final class GatewayTest {
         workspace.program(Systems.named(file.toString()), SystemSettings.of(Deployment.PROCESSES));
 
     try (Closeable _ = (Closeable) program) {
-      Optional<NodeStatus> early = program.status(N1, _ -> own, Program.STATUS_TIMEOUT);
+      Optional<NodeStatus> early =
+          program.status(new Runbook.RemoteNode(N1, List.of(N1), own), Program.STATUS_TIMEOUT);
       program.client(new TreeMap<>(Map.of(N1, proxy)), Client.Routing.LEADER).close();
 
       assertThat(early).isEmpty();
@@ -115,7 +117,11 @@ final class GatewayTest {
       assertThat(
               Await.until(
                   Duration.ofSeconds(30),
-                  () -> program.status(N1, _ -> own, Program.STATUS_TIMEOUT).equals(leading)))
+                  () ->
+                      program
+                          .status(
+                              new Runbook.RemoteNode(N1, List.of(N1), own), Program.STATUS_TIMEOUT)
+                          .equals(leading)))
           .isTrue();
     }
   }
@@ -125,7 +131,7 @@ final class GatewayTest {
   void gatewayDoesNotOutliveTerminatedShell() throws IOException {
     List<ProcessHandle> others = ProcessHandle.current().descendants().toList();
     Gateway gateway =
-        Gateway.start(GatewayTest::command, Credentials.NONE, Runbook.DEFAULT_TIMEOUT);
+        Gateway.start(GatewayTest::command, Map.of(), Credentials.NONE, Runbook.DEFAULT_TIMEOUT);
     List<ProcessHandle> processes =
         ProcessHandle.current().descendants().filter(process -> !others.contains(process)).toList();
     ProcessHandle serving =
@@ -145,8 +151,8 @@ final class GatewayTest {
   void reportsExitedGatewayWithLastOutput() {
     List<String> failing = List.of("sh", "-c", "echo there is no module etcd3; exit 3");
 
-    assertThatThrownBy(
-            () -> Gateway.start(listen -> failing, Credentials.NONE, Runbook.DEFAULT_TIMEOUT))
+    assertThatThrownBy(() ->
+            Gateway.start(listen -> failing, Map.of(), Credentials.NONE, Runbook.DEFAULT_TIMEOUT))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("exited during startup: there is no module etcd3");
   }

@@ -13,6 +13,8 @@ import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.keyvalue.line.LineStatus;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.Tolerance;
@@ -22,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -86,12 +89,71 @@ final class SystemFileTest {
   }
 
   @Test
-  void nodeWithCommonAddressHasSecondPort() throws IOException {
-    String text = STORE.replace("{number}@{dial}", "{id}:{peer2-port}") + "addresses: common\n";
+  void nodeWithCommonAddressHasNamedPorts() throws IOException {
+    String text =
+        STORE.replace("{number}@{dial}", "{id}:{vote-port}") + "addresses: common\nports: [vote]\n";
 
     Launch launch = launch(system(text));
 
     assertThat(launch.command()).endsWith("n1:2002", "n3:2002", "--all=n1:2002,n2:2002,n3:2002");
+  }
+
+  @Test
+  void clientsCanUseThePeerPort() throws IOException {
+    Launch launch = launch(system(STORE + "client-port: peer\n"));
+
+    assertThat(launch.command()).containsSequence("127.0.0.1:1002", "1002");
+  }
+
+  @Test
+  void onlyTheFirstNodeGetsItsArguments() throws IOException {
+    String text =
+        STORE + "first-node: {arguments: --create}\nother-nodes: {arguments: '--join {id}'}\n";
+
+    assertThat(launch(system(text)).command()).endsWith("--join", "n2").doesNotContain("--create");
+  }
+
+  @Test
+  void initRunsUntilItHasSucceededOnce() throws IOException {
+    Path data = Files.createDirectory(folder.resolve("my data"));
+    Path allowed = folder.resolve("allowed");
+    Template init =
+        new Template(
+            List.of(
+                "sh",
+                "-c",
+                "echo 'made' >>\"$0/file\" && test -e \"$1\"",
+                data.toString(),
+                allowed.toString()));
+    List<String> command =
+        new ServerFields.Start(Optional.of(init), Optional.empty())
+            .command(List.of("cat", data + "/file"), Template::words, data.toString());
+
+    assertThatThrownBy(() -> new ExternalCommand(command).output())
+        .hasMessageContaining("exited with code 1");
+    Files.createFile(allowed);
+    assertThat(new ExternalCommand(command).output()).isEqualTo("made");
+    Files.delete(allowed);
+    assertThat(new ExternalCommand(command).output()).isEqualTo("made");
+    assertThat(FileTrees.names(data)).containsExactly("file");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          ports: [gossip]; requires 'addresses: common'
+          ports: [client]; port name 'client' is invalid or reserved
+          client-port: 80; expected 'own' or 'peer'
+          leader: {url: /status}; the field 'is' is missing
+          leader: {log: leads}; the field 'until' is missing
+          leader: {is: leads}; expected one of 'url', 'run' and 'log'
+          leader: {url: status, is: leads}; expected a path
+          leader: {url: /, is: leads, term: '[0-9]+'}; expected a group around the term
+          """)
+  void rejectsMistakesAboutServers(String field, String message) {
+    assertThatThrownBy(() -> system(STORE + field + "\n")).hasMessageContaining(message);
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -150,7 +151,12 @@ final class WorkspaceTest {
     try (Workspace workspace = new Workspace()) {
       Program program = workspace.program(system, withTerm(7));
 
-      assertThat(program.status(node, _ -> address, Program.STATUS_TIMEOUT).orElseThrow().term())
+      assertThat(
+              program
+                  .status(
+                      new Runbook.RemoteNode(node, List.of(node), address), Program.STATUS_TIMEOUT)
+                  .orElseThrow()
+                  .term())
           .isEqualTo(7);
       assertThatThrownBy(
               () -> program.client(new TreeMap<>(Map.of(node, address)), Client.Routing.LEADER))

@@ -112,6 +112,12 @@ final class LayeringTest {
                   "history",
                   "cluster",
                   "cluster.keyvalue"),
+              may(
+                  "cluster.keyvalue.http",
+                  "cluster",
+                  "cluster.keyvalue",
+                  "cluster.keyvalue.line",
+                  "com.fasterxml.jackson.."),
               may("cluster.keyvalue.store", "cluster.keyvalue.wire"),
               may(
                   "cluster.keyvalue",
@@ -152,6 +158,7 @@ final class LayeringTest {
                   "checker.run",
                   "checker",
                   "cluster",
+                  "cluster.keyvalue.http",
                   "cluster.process",
                   "workload",
                   "com.fasterxml.jackson..",

@@ -32,8 +32,6 @@ final class GoCodeTest {
         "systems/hashicorp-raft",
         "systems/lab",
         "systems/nats",
-        "systems/consul",
-        "systems/dqlite",
         "systems/rabbitmq"
       })
   void checksModule(String directory) throws Exception {

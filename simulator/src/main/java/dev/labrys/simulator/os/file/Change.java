@@ -8,7 +8,13 @@ public sealed interface Change {
   /// Returns the file or directory whose sync makes this change durable.
   int inode();
 
-  record Link(int inode, String name, int target, boolean isDirectory) implements Change {}
+  /// @param destination the text of a symbolic link; empty for a file or directory
+  record Link(int inode, String name, int target, boolean isDirectory, String destination)
+      implements Change {
+    public Link(int inode, String name, int target, boolean isDirectory) {
+      this(inode, name, target, isDirectory, "");
+    }
+  }
 
   record Unlink(int inode, String name) implements Change {}
 

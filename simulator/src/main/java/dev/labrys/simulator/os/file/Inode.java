@@ -21,6 +21,7 @@ public final class Inode {
   public final int number;
   final TreeMap<String, Inode> entries = new TreeMap<>();
   boolean isDirectory;
+  String destination = "";
   long modifiedMillis;
 
   /// Whether the file has been created, resized or given new blocks since its last sync began.
@@ -40,6 +41,11 @@ public final class Inode {
 
   public boolean isDirectory() {
     return isDirectory;
+  }
+
+  /// Returns the text of a symbolic link; empty for a file or directory.
+  public String destination() {
+    return destination;
   }
 
   public long size() {

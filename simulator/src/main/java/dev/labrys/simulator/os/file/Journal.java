@@ -24,7 +24,8 @@ public final class Journal {
               link.isDirectory() ? 'D' : 'F',
               link,
               link.target(),
-              link.name().getBytes(StandardCharsets.UTF_8),
+              (link.destination().isEmpty() ? link.name() : link.name() + "/" + link.destination())
+                  .getBytes(StandardCharsets.UTF_8),
               out);
       case Change.Unlink unlink ->
           write('U', unlink, 0, unlink.name().getBytes(StandardCharsets.UTF_8), out);
@@ -71,9 +72,12 @@ public final class Journal {
     byte[] data = new byte[in.getInt()];
     in.get(data);
     return switch (tag) {
-      case 'D', 'F' ->
-          new Change.Link(
-              inode, new String(data, StandardCharsets.UTF_8), (int) number, tag == 'D');
+      case 'D', 'F' -> {
+        // A name has no slash.
+        String[] parts = new String(data, StandardCharsets.UTF_8).split("/", 2);
+        yield new Change.Link(
+            inode, parts[0], (int) number, tag == 'D', parts.length == 1 ? "" : parts[1]);
+      }
       case 'U' -> new Change.Unlink(inode, new String(data, StandardCharsets.UTF_8));
       case 'M' ->
           new Change.Rename(

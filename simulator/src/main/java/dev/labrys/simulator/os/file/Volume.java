@@ -53,6 +53,7 @@ public final class Volume {
   private final Names names = new Names();
   private int journalLength;
   private int lastProvided;
+  private boolean hasSymbolicLinks;
 
   /// A name in a directory, which need not exist.
   private record Entry(Inode directory, String name) {
@@ -61,7 +62,8 @@ public final class Volume {
     }
 
     Change.Link link(Inode target) {
-      return new Change.Link(directory.number, name, target.number, target.isDirectory);
+      return new Change.Link(
+          directory.number, name, target.number, target.isDirectory, target.destination);
     }
 
     Change.Unlink unlink() {
@@ -166,10 +168,36 @@ public final class Volume {
   }
 
   public Inode create(Object path, boolean isDirectory) throws SystemError {
+    return create(path, isDirectory, "");
+  }
+
+  public void createSymbolicLink(Object path, String destination) throws SystemError {
+    create(path, false, destination);
+  }
+
+  /// Replaces the first symbolic link in an absolute path by its destination; empty if it has none.
+  /// The other methods never follow links.
+  ///
+  /// @param includesLast whether the last name of the path may be that link
+  public Optional<Path> followLink(Path path, boolean includesLast) {
+    int names = hasSymbolicLinks && path.startsWith(MOUNT_POINT) ? path.getNameCount() : 0;
+    Path prefix = MOUNT_POINT;
+    for (int i = 1; i < (includesLast ? names : names - 1); i++) {
+      prefix = prefix.resolve(path.getName(i));
+      String destination = find(prefix).map(Inode::destination).orElse("");
+      if (!destination.isEmpty()) {
+        return Optional.of(prefix.resolveSibling(destination).resolve(prefix.relativize(path)));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Inode create(Object path, boolean isDirectory, String destination) throws SystemError {
     Entry entry = entry(path);
     EEXIST.failIf(entry.target() != null);
     Inode inode = inode(inodes.lastKey() + 1);
     inode.isDirectory = isDirectory;
+    inode.destination = destination;
     commit(entry.link(inode), touch(inode));
     return inode;
   }
@@ -293,6 +321,8 @@ public final class Volume {
     switch (change) {
       case Change.Link link -> {
         inode(link.target()).isDirectory = link.isDirectory();
+        inode(link.target()).destination = link.destination();
+        hasSymbolicLinks |= !link.destination().isEmpty();
         inode.entries.put(link.name(), inode(link.target()));
       }
       case Change.Unlink unlink -> inode.entries.remove(unlink.name());

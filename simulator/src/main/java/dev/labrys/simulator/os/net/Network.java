@@ -89,6 +89,17 @@ public final class Network {
     return List.of(source, sink);
   }
 
+  /// Returns two datagram sockets that are connected to each other.
+  public List<UdpSocket> datagramPair() throws IOException {
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    UdpSocket first = new UdpSocket(this);
+    UdpSocket second = new UdpSocket(this);
+    first.bind(loopback, 0);
+    second.connect(loopback, first.local().getPort());
+    first.connect(loopback, second.local().getPort());
+    return List.of(first, second);
+  }
+
   Connection open(int host, int localPort, int remotePort) {
     Connection connection = new Connection(this, random.nextLong(), host, localPort, remotePort);
     connections.put(connection.id, connection);

@@ -38,7 +38,6 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -231,14 +230,13 @@ public record RaftProgram(
   }
 
   @Override
-  public void transfer(List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, NodeId target)
-      throws IOException {
-    send(leader(nodes, ports), "transfer " + target, TIMEOUT);
+  public void transfer(List<Runbook.Node> nodes, NodeId target) throws IOException {
+    send(leaderAmong(nodes)::address, "transfer " + target, TIMEOUT);
   }
 
   @Override
   public OptionalLong clockMillis(Function<String, Address> ports) {
-    return status(ports, STATUS_TIMEOUT)
+    return requestStatus(ports, STATUS_TIMEOUT)
         .map(reply -> LineStatus.fields(reply).get("clock"))
         .stream()
         .mapToLong(Long::parseLong)
@@ -246,41 +244,23 @@ public record RaftProgram(
   }
 
   @Override
-  public boolean members(
-      List<NodeId> nodes, BiFunction<NodeId, String, Address> ports, SortedSet<NodeId> members)
-      throws IOException {
-    Function<String, Address> leader = leader(nodes, ports);
+  public boolean members(List<Runbook.Node> nodes, SortedSet<NodeId> members) throws IOException {
+    Runbook.Node leader = leaderAmong(nodes);
     try {
-      send(leader, "members " + names(List.copyOf(members)), TIMEOUT);
+      send(leader::address, "members " + names(List.copyOf(members)), TIMEOUT);
       return true;
     } catch (IOException _) {
       return false;
     }
   }
 
-  /// Returns the ports of the leader with the highest term.
-  private Function<String, Address> leader(
-      List<NodeId> nodes, BiFunction<NodeId, String, Address> ports) throws IOException {
-    TreeMap<Long, NodeId> leaders = new TreeMap<>();
-    for (NodeId node : nodes) {
-      status(node, port -> ports.apply(node, port), STATUS_TIMEOUT)
-          .filter(NodeStatus::isLeader)
-          .ifPresent(status -> leaders.put(status.term(), node));
-    }
-    if (leaders.isEmpty()) {
-      throw new IOException("no leader among %s".formatted(nodes));
-    }
-    return port -> ports.apply(leaders.lastEntry().getValue(), port);
-  }
-
   @Override
-  public Optional<NodeStatus> status(
-      NodeId node, Function<String, Address> ports, Duration timeout) {
-    return status(ports, timeout).flatMap(LineStatus::parse);
+  public Optional<NodeStatus> status(Runbook.Node node, Duration timeout) {
+    return requestStatus(node::address, timeout).flatMap(LineStatus::parse);
   }
 
   /// Returns the reply to `status`, or empty if the node does not respond in time.
-  private Optional<String> status(Function<String, Address> ports, Duration timeout) {
+  private Optional<String> requestStatus(Function<String, Address> ports, Duration timeout) {
     try {
       return Optional.of(send(ports, "status", timeout));
     } catch (IOException _) {

@@ -4,12 +4,13 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.keyvalue.NotDoneException;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Predicate;
 
-/// Opens connections for the line protocol, in the real world or in a simulation. Deadlines are
-/// times of its [#ticker].
-@FunctionalInterface
+/// Opens connections to servers, in the real world or in a simulation. Deadlines are times of its
+/// [#ticker].
 public interface Dialer {
-  Dialer SOCKETS = SocketWire::open;
+  Dialer SOCKETS = new SocketDialer(Optional.empty());
 
   /// Carries one line at a time in each direction.
   interface Wire {
@@ -26,6 +27,13 @@ public interface Dialer {
   /// @param server the name of the server in error messages
   /// @throws NotDoneException if the connection fails
   Wire open(String server, Address address, long deadline) throws IOException;
+
+  /// Sends a request of another protocol to the server itself, on a connection of its own.
+  ///
+  /// @return what has arrived by the time that it is complete, or the connection has ended
+  /// @throws IOException if the outcome is unknown, unless it is a [NotDoneException]
+  byte[] fetch(Address address, byte[] request, Predicate<byte[]> isComplete, long deadline)
+      throws IOException;
 
   default Ticker ticker() {
     return Ticker.REAL;

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 public final class LineStatus {
   private static final Pattern STATUS =
       Pattern.compile(
-          "(leader|follower) (\\d{1,18})(?: (\\d{1,18}))?((?: [a-z-]+=\\S{1,128}){0,16})");
+          "(leader|follower)(?: (\\d{1,18}))?(?: (\\d{1,18}))?((?: [a-z-]+=\\S{1,128}){0,16})");
 
   public static final String SYNTAX =
-      "ok leader|follower TERM [COMMITTED] [applied=N [hash=WORD]] [last=N] [last-term=N]"
+      "ok leader|follower [TERM [COMMITTED]] [applied=N [hash=WORD]] [last=N] [last-term=N]"
           + " [snapshot=N]";
   private static final Pattern HASH = Pattern.compile("(\\S{1,128}) (\\S{1,128})");
   private static final Pattern FIELD = Pattern.compile("([a-z-]+)=(\\S+)");
@@ -52,7 +52,7 @@ public final class LineStatus {
     return Optional.of(
         new NodeStatus(
             matcher.group(1).equals("leader"),
-            Long.parseLong(matcher.group(2)),
+            matcher.group(2) == null ? NodeStatus.NO_TERM : Long.parseLong(matcher.group(2)),
             log,
             hash == null || log.applied() < 0
                 ? OptionalLong.empty()

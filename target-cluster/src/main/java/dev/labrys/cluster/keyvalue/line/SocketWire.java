@@ -15,23 +15,23 @@ import java.util.concurrent.TimeUnit;
 
 /// A TCP connection to a real server.
 record SocketWire(String server, Socket socket) implements Dialer.Wire {
-  private static final int MAX_BYTES = 16 << 20;
+  static final int MAX_BYTES = 16 << 20;
 
-  static SocketWire open(String server, Address address, long deadline) throws IOException {
+  static Socket connect(Address address, long deadline) throws IOException {
     // A channel's socket is interruptible on platform threads, unlike a plain socket.
     Socket socket = SocketChannel.open().socket();
     try {
       socket.connect(
           new InetSocketAddress(address.host(), address.port()), remainingMillis(deadline));
       socket.setTcpNoDelay(true);
-      return new SocketWire(server, socket);
+      return socket;
     } catch (IOException _) {
       socket.close();
       throw new NotDoneException("not-connected", FailureReason.UNREACHABLE);
     }
   }
 
-  private static int remainingMillis(long deadline) throws SocketTimeoutException {
+  static int remainingMillis(long deadline) throws SocketTimeoutException {
     long nanos = deadline - System.nanoTime();
     if (nanos <= 0) {
       throw new SocketTimeoutException("timed-out");

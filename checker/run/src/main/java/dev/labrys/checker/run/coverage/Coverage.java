@@ -4,7 +4,6 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.Milestone;
-import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
 import java.util.List;
@@ -78,12 +77,13 @@ public record Coverage(
         : 1;
   }
 
-  /// Counts the terms that had a leader, except those that the audit has started.
+  /// Counts the terms that had a leader, except those that the audit has started. If terms are not
+  /// reported, each node that has led counts once.
   static long termsWithLeader(RunEvents events) {
     long endNanos = events.start(Entry.Phase.REPLICA_AUDIT).orElse(Long.MAX_VALUE);
     return events.leaderships().stream()
         .filter(period -> period.interval().fromNanos() <= endNanos)
-        .mapToLong(NodePeriod::term)
+        .map(period -> Map.entry(period.node(), period.term()))
         .distinct()
         .count();
   }

@@ -46,6 +46,7 @@ final class Ledger {
   private final Map<Obligation, SequencedMap<String, Request>> failedRequests = new HashMap<>();
 
   private final Map<String, Replica> replicas = new HashMap<>();
+  private boolean hasSeenLeader;
   private long term = -1;
   private long electedNanos;
 
@@ -237,7 +238,7 @@ final class Ledger {
     replica.applied = OptionalLong.of(Math.max(applied, before));
     replica.hasCaughtUp |=
         hasReached
-            && term >= 0
+            && hasSeenLeader
             && replicas.values().stream().allMatch(each -> each.applied.isPresent());
     if (hasReached || applied > before) {
       succeed(catchUp, nanos, nanos);
@@ -252,6 +253,11 @@ final class Ledger {
 
   /// Counts each term with a leader as an attempt, which succeeds if the leader lasts.
   private void onLeader(long nanos, long ledTerm) {
+    hasSeenLeader = true;
+    if (ledTerm == NodeStatus.NO_TERM) {
+      // Without terms, a deposed leader's claim can't be told from a new one.
+      return;
+    }
     Obligation leader = Obligation.of(Kind.LASTING_LEADER);
     if (nanos - electedNanos
             >= Math.min(

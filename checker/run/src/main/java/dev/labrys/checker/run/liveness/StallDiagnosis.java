@@ -30,7 +30,9 @@ final class StallDiagnosis {
       return reports.stream()
           .map(report -> report.status().term())
           .max(Long::compare)
-          .map("no leader was seen; the highest term is %d"::formatted);
+          .map(term ->
+              "no leader was seen"
+                  + (term == NodeStatus.NO_TERM ? "" : "; the highest term is " + term));
     }
     long terms = leaders.stream().mapToLong(report -> report.status().term()).distinct().count();
     if (terms > 1) {
@@ -39,7 +41,9 @@ final class StallDiagnosis {
     }
     NodeStatus last = leaders.getLast().status();
     NodeStatus.Log log = last.log();
-    if (!log.isKnown() || log.committed() >= leaders.getFirst().status().log().last()) {
+    if (!last.hasTerm()
+        || !log.isKnown()
+        || log.committed() >= leaders.getFirst().status().log().last()) {
       return Optional.empty();
     }
     return Optional.of(

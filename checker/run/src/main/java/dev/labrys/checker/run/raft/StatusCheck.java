@@ -89,6 +89,10 @@ public final class StatusCheck {
   private void accept(long nanos, String node, NodeStatus status, Reports earlier) {
     int number = events.setup().nodes().indexOf(node) + 1;
     long clockNanos = events.origin().monotonicNanos() + nanos;
+    if (!status.hasTerm()) {
+      checkHash(clockNanos, number, status);
+      return;
+    }
     if (isBehind(status, earlier.last) && mayHaveRestarted(node, earlier, nanos)) {
       // A removed node may rejoin empty.
       if (isAffected(
@@ -111,10 +115,7 @@ public final class StatusCheck {
             Event.State.UNKNOWN_VOTE,
             role,
             Math.max(Event.State.UNKNOWN_COMMIT, status.log().committed())));
-    status
-        .hash()
-        .ifPresent(hash ->
-            check.output(clockNanos, number, new Event.Digest(status.log().applied(), hash)));
+    checkHash(clockNanos, number, status);
     if (status.term() != earlier.last.term()) {
       earlier.termSinceNanos = nanos;
     } else if (nanos - earlier.termSinceNanos >= PERSIST_TIMEOUT_NANOS) {
@@ -124,6 +125,13 @@ public final class StatusCheck {
     earlier.last = status;
     earlier.requestedNanos = earlier.pollNanos;
     earlier.wasDown = false;
+  }
+
+  private void checkHash(long clockNanos, int number, NodeStatus status) {
+    status
+        .hash()
+        .ifPresent(hash ->
+            check.output(clockNanos, number, new Event.Digest(status.log().applied(), hash)));
   }
 
   /// Returns whether the term or the commit index has decreased. Only such a status can need a

@@ -1,4 +1,4 @@
-package dev.labrys.harness.systemfile;
+package dev.labrys.harness.systemfile.access;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.NodeId;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /// Implements `addresses: http-proxy`. All nodes know a peer by the same placeholder address, and
 /// each connects through its own [ForwardProxy], which maps that address to its link.
-final class HttpProxies implements Closeable {
+public final class HttpProxies implements Closeable {
   /// A range that is reserved for documentation (RFC 5737). Loopback addresses would not work,
   /// because Go never uses a proxy for them.
   private static final String PLACEHOLDER_PREFIX = "192.0.2.";
@@ -26,14 +26,14 @@ final class HttpProxies implements Closeable {
   private final Map<NodeId, ForwardProxy> proxies = new HashMap<>();
 
   /// Returns the address by which all nodes know `node`.
-  static Address address(NodeSetup setup, NodeId node) {
+  public static Address address(NodeSetup setup, NodeId node) {
     return isDirect(setup)
         ? setup.advertised(node, Program.PEER_PORT)
         : new Address(PLACEHOLDER_PREFIX + (setup.nodes().indexOf(node) + 1), PLACEHOLDER_PORT);
   }
 
   /// Returns the environment variables that make a node use its proxy.
-  synchronized Map<String, String> environment(NodeSetup setup) {
+  public synchronized Map<String, String> environment(NodeSetup setup) {
     if (isDirect(setup)) {
       return Map.of("NO_PROXY", "*", "no_proxy", "*");
     }

@@ -1,0 +1,157 @@
+package dev.labrys.harness.systemfile;
+
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.keyvalue.http.HttpResponse;
+import dev.labrys.cluster.keyvalue.http.HttpTranslator;
+import dev.labrys.cluster.keyvalue.line.Dialer;
+import dev.labrys.cluster.keyvalue.line.LineConnection;
+import dev.labrys.cluster.keyvalue.line.SocketDialer;
+import dev.labrys.harness.systemfile.access.Gateway;
+import dev.labrys.harness.systemfile.access.LeaderPatterns;
+import dev.labrys.harness.systemfile.artifacts.Memo;
+import dev.labrys.history.record.NodeStatus;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/// Sends requests of the line protocol to the nodes of a system file: directly, through their
+/// gateways, or as HTTP. It owns the gateways. This class is thread-safe.
+final class Endpoints implements Closeable {
+  /// The minimum timeout of a command that prints a node's role. Starting one in a container takes
+  /// longer than a status request may.
+  private static final Duration MIN_COMMAND_TIMEOUT = Duration.ofSeconds(2);
+
+  private final Recipe file;
+  private final SystemSettings system;
+  private final HttpTranslator http;
+  private final Dialer dialer;
+  private final Memo<NodeId, Gateway> gateways = new Memo<>();
+
+  /// Reused for status requests, because many servers start a thread for each connection.
+  private final Map<NodeId, LineConnection> idleConnections = new ConcurrentHashMap<>();
+
+  Endpoints(Recipe file, SystemSettings system, Dialer transport) {
+    this.file = file;
+    this.system = system;
+    Dialer secured =
+        system
+            .credentials()
+            .tls().filter(_ -> file.server().http().hasRequests() || file.server().leader().isPresent()).<Dialer>map(tls -> new SocketDialer(Optional.of(tls.context())))
+            .orElse(transport);
+    this.http =
+        new HttpTranslator(
+            file.server().http(), secured, system.options().values(), system.credentials());
+    this.dialer = file.server().http().hasRequests() ? http : transport;
+  }
+
+  Dialer dialer() {
+    return dialer;
+  }
+
+  /// Returns whether gateways run as processes of this machine.
+  boolean startsGateways() {
+    return file.gateway().isPresent() && system.deployment() != Deployment.SIMULATION;
+  }
+
+  /// Starts the gateway of a node, unless it is running. See [Gateway#start].
+  void startGateway(
+      NodeId node,
+      Function<Address, List<String>> command,
+      Map<String, String> hosts,
+      Duration timeout)
+      throws IOException {
+    Gateway _ =
+        gateways.get(node, () -> Gateway.start(command, hosts, system.credentials(), timeout));
+  }
+
+  boolean hasGateway(NodeId node) {
+    return gateways.find(node).isPresent();
+  }
+
+  /// Returns the address to dial for a node: that of its gateway, or else its own.
+  Address of(NodeId node, Address own) {
+    return gateways.find(node).map(Gateway::address).orElse(own);
+  }
+
+  /// Sends a request, and returns the text after `ok` in the reply.
+  ///
+  /// @param client the address of the node's client port
+  String send(NodeId node, Address client, String request, Duration timeout) throws IOException {
+    if (startsGateways() && !hasGateway(node)) {
+      throw new IOException("the gateway of %s has not started".formatted(node));
+    }
+    long deadline = dialer.ticker().nanos() + timeout.toNanos();
+    LineConnection connection = idleConnections.remove(node);
+    if (connection == null) {
+      connection =
+          new LineConnection(node.name(), dialer.open(node.name(), of(node, client), deadline));
+    }
+    boolean isKept = false;
+    try {
+      String reply = connection.send(request, deadline);
+      isKept = idleConnections.putIfAbsent(node, connection) == null;
+      return reply;
+    } finally {
+      if (!isKept) {
+        connection.close();
+      }
+    }
+  }
+
+  /// Finds the role of a node by the field `leader`.
+  ///
+  /// @param placeholders those of the node
+  NodeStatus role(
+      ServerFields.Leader leader,
+      Runbook.Node node,
+      Map<String, List<String>> placeholders,
+      Duration timeout)
+      throws IOException {
+    if (!node.isRunning()) {
+      throw new IOException(node.id() + " is not running");
+    }
+    Pattern leads = compile(leader.leads(), placeholders);
+    return new LeaderPatterns(leads, leader.term())
+        .status(() ->
+            switch (leader.source()) {
+              case ServerFields.Source.Url(String port, String path) -> {
+                HttpResponse response =
+                    http.get(node.address(port), path, dialer.ticker().nanos() + timeout.toNanos());
+                yield response.status() + " " + response.body();
+              }
+              case ServerFields.Source.Command(Template words) ->
+                  node.run(
+                      _ -> words.fill(placeholders),
+                      Collections.max(List.of(timeout, MIN_COMMAND_TIMEOUT)));
+              case ServerFields.Source.Log(String until) ->
+                  node.lastLine(
+                          compile("(?:%s)|(?:%s)".formatted(leader.leads(), until), placeholders))
+                      .orElse("");
+            });
+  }
+
+  private static Pattern compile(String regex, Map<String, List<String>> placeholders) {
+    Map<String, List<String>> quoted = new HashMap<>(placeholders);
+    quoted.replaceAll((_, words) -> words.stream().map(Pattern::quote).toList());
+    return Pattern.compile(new Template(List.of(regex)).text(quoted));
+  }
+
+  /// Closes all connections and stops all gateways.
+  @Override
+  public void close() {
+    idleConnections.values().forEach(LineConnection::close);
+    gateways.values().forEach(Gateway::close);
+  }
+}
