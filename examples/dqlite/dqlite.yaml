@@ -3,7 +3,7 @@
 name: dqlite-sql
 needs: {go: "install Go from https://go.dev/dl"}
 build: env GO111MODULE=off GOPATH=/usr/share/gocode go build -C {here}/server -tags libsqlite3 -o {build}/server .
-start: "{build}/server -data={data} -peer={peer} -api={client} -reads={reads}"
+start: "{build}/server -data={data} -peer={peer} -api={client} -atomic={atomic}"
 other-nodes: {arguments: "-join={others}"}
 member-format: "{dial}"
 addresses: ip
@@ -30,7 +30,7 @@ election-timeout: 600ms
 # go-dqlite tries a node for 15 s (AttemptTimeout), and may do so for two nodes.
 recovery: 30s
 rate: 50
-settings: {reads: log}
+settings: {atomic: true}
 verify:
   - {expect: valid, workload: list-append}
-  - {set: {reads: leader}, workload: set, faults: "pause:target=leader", expect: [stale-read, inconsistent-history]}
+  - {set: {atomic: false}, workload: bank, faults: latency, expect: [wrong-total]}

@@ -31,17 +31,16 @@ CREATE TABLE IF NOT EXISTS clock (id INTEGER PRIMARY KEY, ticks INTEGER);`
 type operation func(tx *sql.Tx, key string, input *json.Decoder) (any, error)
 
 type server struct {
-	node         *app.App
-	db           *sql.DB
-	logsAllReads bool
+	db *sql.DB
 }
+
+var isAtomic = flag.Bool("atomic", true, "false commits the two halves of a transfer separately, as a control")
 
 func main() {
 	data := flag.String("data", "", "the data directory")
 	peer := flag.String("peer", "", "the address for other nodes")
 	api := flag.String("api", "", "the address for clients")
 	join := flag.String("join", "", "the addresses of other nodes, unless this one creates the cluster")
-	reads := flag.String("reads", "log", "log, or leader for reads that write nothing")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
@@ -57,16 +56,16 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	s := server{node, db, *reads == "log"}
+	s := server{db}
 	http.Handle("/txn", s.transaction(txn))
 	http.Handle("/add", s.transaction(add))
 	http.Handle("/set", s.transaction(func(tx *sql.Tx, key string, _ *json.Decoder) (any, error) { return items(tx, key) }))
 	http.Handle("/transfer", s.transaction(transfer))
 	http.Handle("/balances", s.transaction(balances))
 	http.Handle("/schema", handler(func(r *http.Request) (any, error) { return db.ExecContext(r.Context(), schema) }))
-	http.Handle("/leader", s.admin(node.Client, func(r *http.Request, c *client.Client) (any, error) { return c.Leader(r.Context()) }))
-	http.Handle("/role", s.admin(node.Leader, role))
-	http.Handle("/remove", s.admin(node.Leader, remove))
+	http.Handle("/leader", admin(node.Client, func(r *http.Request, c *client.Client) (any, error) { return c.Leader(r.Context()) }))
+	http.Handle("/role", admin(node.Leader, role))
+	http.Handle("/remove", admin(node.Leader, remove))
 	go func() { log.Fatal(http.ListenAndServe(*api, nil)) }()
 	<-ctx.Done()
 }
@@ -106,8 +105,8 @@ func (s server) transaction(perform operation) handler {
 func (s server) begin(ctx context.Context) (*sql.Tx, error) {
 	for {
 		tx, err := s.db.BeginTx(ctx, nil)
-		if err != nil || !s.logsAllReads {
-			return tx, err
+		if err != nil {
+			return nil, err
 		}
 		if _, err = tx.Exec("INSERT INTO clock VALUES (1, 1) ON CONFLICT (id) DO UPDATE SET ticks = ticks + 1"); err == nil {
 			return tx, nil
@@ -157,6 +156,11 @@ func transfer(tx *sql.Tx, key string, input *json.Decoder) (any, error) {
 	if _, err := tx.Exec(credit, key, request.From, -request.Amount); err != nil {
 		return nil, err
 	}
+	if !*isAtomic {
+		if _, err := tx.Exec("COMMIT; BEGIN"); err != nil {
+			return nil, err
+		}
+	}
 	_, err := tx.Exec(credit, key, request.To, request.Amount)
 	return true, err
 }
@@ -171,7 +175,7 @@ func queryJSON(tx *sql.Tx, query, key string) (json.RawMessage, error) {
 	return json.RawMessage(text), err
 }
 
-func (s server) admin(connect func(context.Context) (*client.Client, error), perform func(*http.Request, *client.Client) (any, error)) handler {
+func admin(connect func(context.Context) (*client.Client, error), perform func(*http.Request, *client.Client) (any, error)) handler {
 	return func(r *http.Request) (any, error) {
 		connection, err := connect(r.Context())
 		if err != nil {

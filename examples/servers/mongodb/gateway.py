@@ -5,7 +5,7 @@ import sys
 from lines import serve
 from pymongo import MongoClient
 
-port, direct, writes, *cluster = sys.argv[1:]
+port, direct, reads, *cluster = sys.argv[1:]
 kv = None
 
 
@@ -34,8 +34,8 @@ class Handler:
                 node.admin.command("replSetInitiate", {
                     "_id": "rs", "members": [{"_id": i, "host": host} for i, host in enumerate(members)],
                     "settings": {"electionTimeoutMillis": 2000, "heartbeatIntervalMillis": 500}})
-        kv = MongoClient(cluster, replicaSet="rs", w=int(writes) if writes.isdigit() else writes, readConcernLevel="linearizable",
-                         serverSelectionTimeoutMS=2000, connectTimeoutMS=1000, socketTimeoutMS=5000, heartbeatFrequencyMS=500).test.kv
+        kv = MongoClient(f"mongodb://{','.join(cluster)}/?replicaSet=rs&w=majority&{reads}", serverSelectionTimeoutMS=2000,
+                         connectTimeoutMS=1000, socketTimeoutMS=5000, heartbeatFrequencyMS=500).test.kv
 
 
 serve(port, Handler)

@@ -8,14 +8,14 @@ member-format: "{dial}"
 start: >-
   {program} --replSet rs --dbpath {data} --bind_ip {peer-host} --port {peer-port} --nounixsocket
   --wiredTigerCacheSizeGB 0.25 --oplogSize 50 --setParameter diagnosticDataCollectionEnabled=false
-gateway: env PYTHONPATH={build}:{here}/../../../sdk/templates/gateway/python python3 -B {here}/gateway.py {listen-port} {direct} {writes} {cluster}
+gateway: env PYTHONPATH={build}:{here}/../../../sdk/templates/gateway/python python3 -B {here}/gateway.py {listen-port} {direct} {reads} {cluster}
 leader: {log: '"newState":"PRIMARY","oldState"', until: '"oldState":"PRIMARY"'}
 setup: [{request: "initiate {all}", on: each}, {request: put ready 1, on: each}]
 election-timeout: 3s
 # The driver may wait for a cut connection for 5 s, and then has to find the new primary.
 recovery: 15s
 rate: 50
-settings: {version: 8.0.23, writes: majority}
+settings: {version: 8.0.23, reads: readConcernLevel=linearizable}
 verify:
   - {expect: valid}
-  - {set: {writes: 1}, faults: "isolate:target=leader,direction=both,duration=8s", expect: [lost-write, stale-read, inconsistent-history]}
+  - {set: {reads: readPreference=secondary}, workload: register, faults: latency, expect: [stale-read, inconsistent-history]}

@@ -10,7 +10,9 @@ gateway: env PYTHONPATH={here}/../../../sdk/templates/gateway/python python3 -B 
 leader: {run: "ovs-appctl -t {data}/control cluster/status kv", is: "Role: leader", term: 'Term: (\d+)'}
 setup: [{request: put ready 1, on: each}]
 election-timeout: 2s
+# A follower retries a write if any other has come first, so it starves under a higher load.
+rate: 30
 settings: {reads: log}
 verify:
   - {expect: valid}
-  - {set: {reads: local}, faults: "isolate:target=leader,direction=both", expect: [stale-read, inconsistent-history]}
+  - {set: {reads: local}, workload: register, faults: "latency:target=one,direction=inbound,delay=500ms", expect: [stale-read, inconsistent-history]}

@@ -20,4 +20,4 @@ setup: [{request: unique-ids.generate ready null, on: each}]
 election-timeout: 6s
 rate: 10
 clients: 3
-settings: {version: "4.18"}
+settings: {version: 4.18.0}

@@ -38,6 +38,15 @@ final class ConnectingServersTest {
     assertThat(run.out()).as("%s", run).startsWith("VALID").contains("failover");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"servers/ovsdb/ovsdb.yaml", "servers/mongodb/mongodb.yaml", "dqlite/dqlite.yaml"})
+  void controlsOfExampleHaveTheirVerdicts(String file) {
+    CommandLineResult result = labrys("systems check --verify " + EXAMPLES.resolveSibling(file));
+
+    assertThat(result.exitCode()).as("%s", result).isZero();
+  }
+
   @Test
   void httpMappingWorksInSimulation() {
     assertThat(labrys("run consul --deploy simulation -r 20" + FAILOVER).out())

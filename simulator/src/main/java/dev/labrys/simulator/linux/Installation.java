@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.regex.Pattern;
 
 /// The host files and settings that all simulated machines share.
 ///
@@ -32,7 +33,11 @@ public record Installation(
   public String inside(String text) {
     String result = text;
     for (Map.Entry<Path, Path> mount : mounts.entrySet()) {
-      result = result.replace(mount.getValue().toString(), mount.getKey().toString());
+      // A folder beside it may have a name that begins with the same letters.
+      result =
+          result.replaceAll(
+              Pattern.quote(mount.getValue().toString()) + "(?![\\w.-])",
+              mount.getKey().toString());
     }
     return result;
   }

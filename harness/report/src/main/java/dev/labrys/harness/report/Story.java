@@ -112,8 +112,9 @@ public record Story(
     /// Returns everything but the log: `leader, term 2, commit 5`.
     public String describe() {
       return Stream.of(
-              role,
-              ifKnown("term ", term)
+              Stream.of(role, ifKnown("term ", term))
+                      .filter(part -> !part.isEmpty())
+                      .collect(Collectors.joining(", "))
                   + (polledNanos < 0 ? "" : " as of " + Seconds.format(polledNanos, 3)),
               vote == 0 ? "no vote" : ifKnown("voted n", vote),
               ifKnown("last ", last),

@@ -48,7 +48,9 @@ final class Endpoints implements Closeable {
     Dialer secured =
         system
             .credentials()
-            .tls().filter(_ -> file.server().http().hasRequests() || file.server().leader().isPresent()).<Dialer>map(tls -> new SocketDialer(Optional.of(tls.context())))
+            .tls()
+            .filter(_ -> file.server().http().hasRequests() || file.server().leader().isPresent())
+            .<Dialer>map(tls -> new SocketDialer(Optional.of(tls.context())))
             .orElse(transport);
     this.http =
         new HttpTranslator(
