@@ -225,5 +225,10 @@ public interface Program extends Extensible {
 
     /// Returns descriptions of the status replies that could not be used, at most one per node.
     List<String> malformedStatuses();
+
+    /// Returns the rules of its HTTP mapping that reply `fail`, and that no response has matched.
+    default List<String> unusedFailureRules() {
+      return List.of();
+    }
   }
 }

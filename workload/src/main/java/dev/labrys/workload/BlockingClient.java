@@ -55,11 +55,24 @@ final class BlockingClient implements AdaptiveTimeout.TimedClient {
     try {
       reply = client.invoke(action, timeout);
     } catch (Throwable thrown) { // not even an Error from a client may abort the run
-      reply = Reply.unknown("the client threw " + thrown);
+      reply =
+          isInterrupted(call)
+              ? Reply.unknown("the client was interrupted")
+              : broken("threw " + thrown);
     }
     if (end(call)) {
       callback.accept(reply);
     }
+  }
+
+  /// A client that breaks its contract may hide what the system did, so the run must not pass.
+  private static Reply broken(String failure) {
+    return Reply.unknown("the test is at fault: the client " + failure)
+        .asMalformed(Reply.Form.UNREADABLE);
+  }
+
+  private synchronized boolean isInterrupted(Call call) {
+    return call.checks >= CHECKS_BEFORE_INTERRUPT;
   }
 
   private synchronized void begin(Call call) {
@@ -87,8 +100,7 @@ final class BlockingClient implements AdaptiveTimeout.TimedClient {
     Call abandoned = findAbandoned();
     if (abandoned != null) {
       abandoned.callback.accept(
-          Reply.unknown(
-              "the client did not return within " + abandoned.timeout.toMillis() + " ms"));
+          broken("did not return within " + abandoned.timeout.toMillis() + " ms"));
     }
   }
 

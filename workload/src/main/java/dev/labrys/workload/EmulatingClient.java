@@ -35,7 +35,7 @@ public record EmulatingClient(AsyncClient client, Map<String, Emulation> emulati
 
   @Override
   public void invoke(Action action, Consumer<Reply> callback) {
-    start(action, client::invoke, callback);
+    start(action, client, callback);
   }
 
   @Override

@@ -1,9 +1,9 @@
 package dev.labrys.harness.experiment;
 
+import dev.labrys.cluster.Program;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.systemfile.BuildMode;
 import dev.labrys.harness.systemfile.Workspace;
-import java.io.IOException;
 import java.util.Map;
 
 /// Provides the [Driver] of each cluster, and owns the builds and child processes that their runs
@@ -46,9 +46,9 @@ public final class Drivers implements AutoCloseable {
     };
   }
 
-  /// Describes how the nodes of a plan would be started. This builds them, but starts nothing.
-  public String describeStart(ClusterPlan plan) throws IOException {
-    return DryRun.describe(plan, workspace.program(plan.tested(), plan.systemSettings()));
+  /// Returns the program of a plan's real nodes. The caller must close it, if it can be closed.
+  public Program program(ClusterPlan plan) {
+    return workspace.program(plan.tested(), plan.systemSettings());
   }
 
   /// Returns the driver of a plan with a cluster file.

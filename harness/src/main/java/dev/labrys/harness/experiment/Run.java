@@ -393,7 +393,13 @@ public final class Run {
 
     private void remarkOnWorkload() {
       String workload = context.workload().name();
-      if (Collections.disjoint(
+      if (experiment
+              .cluster()
+              .userCode()
+              .extensions(experiment.cluster().deployment())
+              .client()
+              .isEmpty()
+          && Collections.disjoint(
               experiment.cluster().operations().models(), context.workload().models())
           && !KEY_VALUE_WORKLOADS.contains(workload)) {
         recorder.record(

@@ -9,6 +9,7 @@ import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
@@ -52,6 +53,10 @@ public final class SystemCheck {
   private final long electionTimeoutNanos;
   private final boolean toleratesKills;
   private final boolean mapsHttp;
+
+  /// At least that of runs, so that the check sees every reply that they can see.
+  private final Duration timeout;
+
   private final Consumer<Result> listener;
   private final AtomicLong keys = new AtomicLong();
   private final List<Request> requests = Collections.synchronizedList(new ArrayList<>());
@@ -89,6 +94,7 @@ public final class SystemCheck {
     this.cluster = started.cluster();
     this.electionTimeoutNanos = plan.electionTimeout().toNanos();
     this.toleratesKills = !plan.notTolerated().contains(Hazard.KILL);
+    this.timeout = Collections.max(List.of(TIMEOUT, plan.tuning().clientTimeout().orElse(TIMEOUT)));
     this.mapsHttp = plan.tested().mapsHttp();
     this.listener = listener;
   }
@@ -136,6 +142,12 @@ public final class SystemCheck {
       if (acceptsWrites("after all faults were healed")) {
         progress.accept("reading the data back");
         verifyOutcomes();
+        started.program().find(Program.Diagnostics.class).stream()
+            .flatMap(program -> program.unusedFailureRules().stream())
+            .forEach(rule ->
+                warn(
+                    "no response has matched the rule '%s' under 'http', so it is untested: keep it only if such a request can never take effect"
+                        .formatted(rule)));
       }
     }
   }
@@ -226,7 +238,7 @@ public final class SystemCheck {
     long key = keys.incrementAndGet();
     Value value = Value.of(key);
     Value input = function.equals("cas") ? Value.sequence(Value.nil(), value) : value;
-    Reply reply = client.invoke(new Action(MODEL, function, value, input), TIMEOUT);
+    Reply reply = client.invoke(new Action(MODEL, function, value, input), timeout);
     requests.add(new Request(function, key, node, reply));
     return reply;
   }
@@ -284,25 +296,39 @@ public final class SystemCheck {
   private static String describe(Reply reply) {
     return switch (reply.outcome()) {
       case Outcome.Ok(Value output) -> output.toString();
-      case Outcome.Failed _ -> "'fail %s'".formatted(reply.remark());
-      case Outcome.Unknown _ -> "'unknown %s'".formatted(reply.remark());
+      case Outcome.Failed _ -> "a failure (%s)".formatted(reply.remark());
+      case Outcome.Unknown _ -> "an unknown outcome (%s)".formatted(reply.remark());
     };
   }
 
-  private void reportStatus() {
-    leader()
-        .ifPresentOrElse(
-            node -> report(true, "%s reports being the leader".formatted(node)),
-            () ->
-                warn(
-                    "no node reports being the leader, so faults cannot target the leader:"
-                        + " answer 'status', or check the field 'leader'"));
+  private void reportStatus() throws IOException {
+    List<NodeId> leaders = leaders();
+    for (int i = 0; i < MAX_ELECTION_TIMEOUTS && leaders.size() > 1; i++) {
+      pause(electionTimeoutNanos);
+      leaders = leaders();
+    }
+    if (leaders.isEmpty()) {
+      warn(
+          "no node reports being the leader, so faults cannot target the leader: answer 'status',"
+              + " or check the field 'leader'");
+    } else if (leaders.size() == 1) {
+      report(true, "only %s reports being the leader".formatted(leaders.getFirst()));
+    } else {
+      report(
+          false,
+          "%s all report being the leader: check the field 'leader', or the reply to 'status'"
+              .formatted(leaders));
+    }
+  }
+
+  private List<NodeId> leaders() {
+    return cluster.nodes().stream()
+        .filter(node -> cluster.status(node).filter(NodeStatus::isLeader).isPresent())
+        .toList();
   }
 
   private Optional<NodeId> leader() {
-    return cluster.nodes().stream()
-        .filter(node -> cluster.status(node).filter(NodeStatus::isLeader).isPresent())
-        .findFirst();
+    return leaders().stream().findFirst();
   }
 
   /// Isolates, pauses and kills nodes, preferably the leader, while a client sends requests to each
@@ -345,7 +371,7 @@ public final class SystemCheck {
       for (int i = 0; !isStopped; i++) {
         send(client, node, i % 2 == 0 ? "write" : "cas");
         rereads.add(
-            new Request("read", writtenKey, node, client.invoke(read(writtenKey), TIMEOUT)));
+            new Request("read", writtenKey, node, client.invoke(read(writtenKey), timeout)));
         Await.sleep(Duration.ofNanos(PAUSE_NANOS));
       }
     }
@@ -364,7 +390,7 @@ public final class SystemCheck {
     }
     NodeId node = leader().orElse(fallback);
     fault.accept(node);
-    pause(2 * electionTimeoutNanos);
+    pause(2 * electionTimeoutNanos + timeout.minus(TIMEOUT).toNanos());
     heal.accept(node);
     pause(electionTimeoutNanos);
   }

@@ -208,7 +208,7 @@ public record Summarizer(
     List<Part> canaries =
         results.parts().stream().filter(part -> part.goal().kind() == Goal.Kind.CANARY).toList();
     return canaries.isEmpty()
-        ? "no canary (a deliberate violation that must be detected) was run"
+        ? "no canary (an unsafe configuration under 'verify', which must be detected) was run"
         : "%d of %d canaries were found"
             .formatted(
                 canaries.stream().filter(part -> part.goal().isFoundIn(part.tally())).count(),

@@ -55,6 +55,25 @@ final class ConnectingServersTest {
   }
 
   @Test
+  void javaClientWithALibraryRuns() {
+    Path client = EXAMPLES.resolveSibling("java/EtcdClient.java");
+
+    assertThat(labrys("run etcd -n 3 -t 5s -r 50 -f none --java " + client).out())
+        .startsWith("VALID");
+  }
+
+  @Test
+  void patternThatFindsSeveralLeadersIsBlamed() throws IOException {
+    Files.writeString(
+        folder.resolve("all.yaml"),
+        "{extends: consul, leader: {url: /v1/status/leader, is: ':8300'}}");
+
+    assertThat(labrys("run all.yaml --deploy simulation -r 20" + FAILOVER).out())
+        .startsWith("INCONCLUSIVE")
+        .contains("several nodes claimed to lead");
+  }
+
+  @Test
   void wrongMappingIsBlamed() throws IOException {
     Files.writeString(
         folder.resolve("wrong.yaml"),

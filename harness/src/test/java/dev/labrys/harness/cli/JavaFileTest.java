@@ -55,9 +55,10 @@ final class JavaFileTest {
       textBlock =
           """
           booking.output().asBoolean() | 1 / (seat.size() * 0) > 0 | 4 | the test is at fault, not the system: the check of seats threw java.lang.ArithmeticException: / by zero, at Seats.java:
-          booking.isOk() && | booking == null && | 3 | the test has checked nothing
+          booking.isOk() && | booking == null && | 3 | the test may have checked nothing
           store.get(action.key()) | List.<Value>of().getFirst() | 4 | the test is at fault: the emulation of seats threw
           random.nextBoolean() | random.nextInt(0) > 0 | 64 | the test is at fault, not the system: Seats.java:
+          Rule.of("lost seat", | ((java.util.function.BiFunction<String, String, Rule>) (a, b) -> { System.exit(0); return null; }).apply("", | 64 | must not end the JVM
           random.nextBoolean() | undefined | 64 | the test does not compile
           "seats" | "register" | 64 | Seats can't be named 'register'
           emulation() | unused() | 64 | list it under 'operations'

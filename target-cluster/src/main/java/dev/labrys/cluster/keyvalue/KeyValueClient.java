@@ -4,11 +4,13 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.Ticker;
+import dev.labrys.history.PublicApi;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
 /// A client that performs actions on a [KeyValueStore].
+@PublicApi
 public final class KeyValueClient implements Client {
   private final KeyValueStore store;
   private final String prefix;

@@ -1,6 +1,7 @@
 package dev.labrys.cluster.keyvalue;
 
 import dev.labrys.cluster.Ticker;
+import dev.labrys.history.PublicApi;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Optional;
 /// for example because the connection was refused or the store rejected it. Any other
 /// [IOException], such as a timeout, a lost connection or an ambiguous error, means that the
 /// outcome is unknown. Operations must never be resent, so disable any retries in client libraries.
+@PublicApi
 public interface KeyValueStore extends AutoCloseable {
 
   /// Returns the value of a key, or empty if it does not exist.

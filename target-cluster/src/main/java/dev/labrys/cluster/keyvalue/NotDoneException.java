@@ -1,10 +1,12 @@
 package dev.labrys.cluster.keyvalue;
 
+import dev.labrys.history.PublicApi;
 import dev.labrys.history.record.FailureReason;
 import java.io.IOException;
 
 /// Thrown when a [KeyValueStore] operation definitely did not and will not take effect. The message
 /// is a short reason.
+@PublicApi
 public class NotDoneException extends IOException {
   private static final long serialVersionUID = 1L;
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,21 @@ final class NodeLogTest {
     for (String text : texts) {
       Files.writeString(log.file(), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
+  }
+
+  @Test
+  void lastLineIsCompleteAndFromTheCurrentProcess() throws IOException {
+    Pattern role = Pattern.compile("became");
+    NodeLog log = log();
+    log.begin(READY);
+    append(log, "became follower\nbecame leader\nother\nbecame fol");
+    assertThat(log.lastLine(role)).contains("became leader");
+
+    append(log, "lower\n");
+    assertThat(log.lastLine(role)).contains("became follower");
+
+    log.begin(READY);
+    assertThat(log.lastLine(role)).isEmpty();
   }
 
   @Test

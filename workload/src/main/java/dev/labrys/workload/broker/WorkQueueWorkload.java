@@ -30,7 +30,7 @@ public final class WorkQueueWorkload implements Workload, KeyedScript {
 
   @Override
   public Check check() {
-    return WorkQueueCheck::check;
+    return Check.withoutControl(WorkQueueCheck::check);
   }
 
   @Override

@@ -41,7 +41,7 @@ public final class UniqueIds implements Workload, KeyedScript {
 
   @Override
   public Check check() {
-    return UniqueIds::check;
+    return Check.withoutControl(UniqueIds::check);
   }
 
   @Override

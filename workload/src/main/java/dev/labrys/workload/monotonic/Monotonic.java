@@ -46,7 +46,8 @@ public final class Monotonic implements Workload, KeyedScript {
 
   @Override
   public Check check() {
-    return review -> review.byKey().forEach(operations -> check(operations, review));
+    return Check.withoutControl(
+        review -> review.byKey().forEach(operations -> check(operations, review)));
   }
 
   @Override

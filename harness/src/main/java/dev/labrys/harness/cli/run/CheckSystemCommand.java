@@ -134,7 +134,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
             .plan(
                 tested -> isSimulated ? Deployment.SIMULATION : tested.defaultDeployment(), NODES);
     if (isDryRun) {
-      terminal.print(drivers.describeStart(plan));
+      terminal.print(StartPreview.describe(plan, drivers.program(plan)));
       return ExitCode.SUCCESS.code();
     }
     if (verifies) {

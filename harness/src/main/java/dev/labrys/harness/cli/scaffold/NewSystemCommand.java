@@ -79,7 +79,7 @@ public final class NewSystemCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     if (!NAME.matcher(name).matches()) {
       throw CommandFailure.usage(
-          "invalid name '%s': use lowercase letters, digits and hyphens, such as my-store"
+          "invalid name '%s': use a lowercase letter and up to 40 more letters, digits and hyphens, such as my-store"
               .formatted(name));
     }
     Path directory = terminal.path(".").toRealPath().resolve(name);

@@ -67,7 +67,10 @@ public record ClusterSelection(
             .optional("links", yaml -> YamlFields.parse(yaml, LinkPlan::parse))
             .orElse(LinkPlan.EMBEDDED),
         fields.optional("image", YamlFields::text).orElse(""),
-        fields.items("java", yaml -> JavaCode.parse(YamlFields.text(yaml), directory)));
+        (fields.fields().get("java") instanceof Yaml.Scalar(int _, String file)
+                ? List.of(file)
+                : fields.items("java", YamlFields::text))
+            .stream().map(file -> JavaCode.parse(file, directory)).toList());
   }
 
   /// Parses fields that are not from a file. An empty value is absent.

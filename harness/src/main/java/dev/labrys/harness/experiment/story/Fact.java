@@ -73,7 +73,8 @@ sealed interface Fact {
   /// A client's operation.
   ///
   /// @param clause what a check says about it, which replaces its arguments and outcome
-  record Call(Operation operation, boolean isPending, Optional<String> clause) implements Fact {}
+  record Call(Operation operation, boolean isWrite, boolean isPending, Optional<String> clause)
+      implements Fact {}
 
   /// A moment stands for all of `alike`.
   record Repetition(List<Moment> alike, boolean isUnchanging) implements Fact {}

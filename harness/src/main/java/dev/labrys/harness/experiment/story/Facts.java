@@ -115,7 +115,10 @@ record Facts(
 
   Fact.Call call(Operation operation) {
     return new Fact.Call(
-        operation, operation.returnTime() > violation.timeNanos(), clause(operation));
+        operation,
+        record.history().isWrite(operation),
+        operation.returnTime() > violation.timeNanos(),
+        clause(operation));
   }
 
   private Optional<String> clause(Operation operation) {

@@ -8,7 +8,6 @@ import dev.labrys.harness.report.Seconds;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import dev.labrys.history.record.Access;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.sdk.node.Summary;
 import java.util.List;
@@ -120,7 +119,7 @@ record Wording(int nodes, boolean knowsRoles) {
         call.isPending()
             ? "?"
             : switch (operation.outcome()) {
-              case Outcome.Ok(Value output) -> isAcknowledgment(operation) ? "ok" : output.brief();
+              case Outcome.Ok(Value output) -> isAcknowledgment(call) ? "ok" : output.brief();
               case Outcome.Failed _ -> "failed";
               case Outcome.Unknown _ -> "?";
             };
@@ -130,9 +129,8 @@ record Wording(int nodes, boolean knowsRoles) {
         + outcome;
   }
 
-  private static boolean isAcknowledgment(Operation success) {
-    return success.output().isNil()
-        && Access.implied(success.function(), success.input()) == Access.WRITE;
+  private static boolean isAcknowledgment(Fact.Call success) {
+    return success.isWrite() && success.operation().output().isNil();
   }
 
   private static String call(Fact.Call call) {
@@ -140,7 +138,7 @@ record Wording(int nodes, boolean knowsRoles) {
     String outcome =
         switch (operation.outcome()) {
           case Outcome.Ok(Value output) ->
-              isAcknowledgment(operation) ? "succeeds" : "returns " + output.brief();
+              isAcknowledgment(call) ? "succeeds" : "returns " + output.brief();
           case Outcome.Failed _ -> "fails";
           case Outcome.Unknown _ -> "has an unknown outcome";
         };

@@ -335,6 +335,11 @@ final class DescribedProgram
   }
 
   @Override
+  public List<String> unusedFailureRules() {
+    return endpoints.unusedFailureRules();
+  }
+
+  @Override
   public boolean writesEvents() {
     return file.nodesUse("events");
   }

@@ -62,6 +62,10 @@ final class Endpoints implements Closeable {
     return dialer;
   }
 
+  List<String> unusedFailureRules() {
+    return http.unusedFailureRules();
+  }
+
   /// Returns whether gateways run as processes of this machine.
   boolean startsGateways() {
     return file.gateway().isPresent() && system.deployment() != Deployment.SIMULATION;

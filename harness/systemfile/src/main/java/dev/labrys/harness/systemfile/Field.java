@@ -299,7 +299,7 @@ public enum Field {
       "leader.until",
       STRING,
       Scope.SERVERS,
-      "With `log`, one for any other line that ends its leadership."),
+      "Required with `log`: one for any other line that ends its leadership."),
   LEADER_TERM(
       "leader.term",
       STRING,

@@ -28,18 +28,6 @@ record ServerFields(
     Optional<Leader> leader) {
   private static final int MAX_PORTS = 16;
 
-  /// Runs `init` unless the data directory has data, and then becomes the server. A marker shows
-  /// that `init` was interrupted, so that the server is never blamed for a half-made directory.
-  private static final String INIT_SCRIPT =
-      """
-      if [ -e "$0/.labrys-init" ] || [ -z "$(ls -A "$0")" ]; then
-        : >"$0/.labrys-init" && sync -f "$0" &&
-          find "$0" -mindepth 1 ! -name .labrys-init -delete && %s &&
-          sync -f "$0" && rm "$0/.labrys-init" && sync -f "$0" || exit
-      fi
-      exec "$@"\
-      """;
-
   /// What differs between the first node and the others.
   record Start(Optional<Template> init, Optional<Template> arguments) {
     /// Returns the whole command of a node, given that of `start`.
@@ -47,8 +35,7 @@ record ServerFields(
       List<String> command = new ArrayList<>();
       init.map(fill)
           .map(ShellWords::join)
-          .ifPresent(
-              line -> command.addAll(List.of("/bin/sh", "-c", INIT_SCRIPT.formatted(line), data)));
+          .ifPresent(line -> command.addAll(List.of("/bin/sh", "-c", initScript(line), data)));
       command.addAll(start);
       arguments.map(fill).ifPresent(command::addAll);
       return command;
@@ -61,10 +48,14 @@ record ServerFields(
 
     record Command(Template words) implements Source {}
 
+    /// The output of the node.
+    ///
     /// @param until is found in the lines that end a leadership
     record Log(String until) implements Source {}
   }
 
+  /// The field `leader`.
+  ///
   /// @param leads a regular expression with placeholders
   record Leader(Source source, String leads, Optional<Pattern> term) {}
 
@@ -180,6 +171,24 @@ record ServerFields(
     Template template = templates.parse(new Yaml.Sequence(yaml.line(), List.of(yaml)), Field.START);
     Pattern _ = YamlFields.parse(yaml, _ -> Pattern.compile(template.text(Map.of())));
     return YamlFields.text(yaml);
+  }
+
+  /// Returns a script that runs `init` unless the data directory has data, and then becomes the
+  /// server. A marker shows that `init` was interrupted, so that the server is never blamed for a
+  /// half-made directory.
+  private static String initScript(String init) {
+    return """
+    if [ -e "$0/.labrys-init" ] || [ -z "$(ls -A "$0")" ]; then
+      echo "labrys: running 'init'"
+        : >"$0/.labrys-init" && sync -f "$0" &&
+        find "$0" -mindepth 1 ! -name .labrys-init -delete && %s &&
+        sync -f "$0" && rm "$0/.labrys-init" && sync -f "$0" ||
+          { echo "labrys: 'init' has failed with code $?"; exit 1; }
+        echo "labrys: running 'start'"
+    fi
+    exec "$@"\
+    """
+        .formatted(init);
   }
 
   /// Returns the programs that run before the server.

@@ -5,6 +5,7 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.host.UserCache;
 import dev.labrys.cluster.keyvalue.line.Dialer;
+import dev.labrys.cluster.keyvalue.line.SocketDialer;
 import dev.labrys.harness.systemfile.access.StartProbe;
 import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.history.Seed;
@@ -76,7 +77,7 @@ record SimulatedBinaries(
 
   @Override
   public Capabilities capabilities() throws IOException {
-    return BinaryCluster.capabilities(program(Dialer.SOCKETS), features());
+    return BinaryCluster.capabilities(program(SocketDialer.PLAIN), features());
   }
 
   @Override

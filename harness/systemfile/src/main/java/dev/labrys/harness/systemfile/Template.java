@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 
 /// A command line or value with placeholders such as `{id}`.
 record Template(List<String> words) {
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{([A-Za-z][\\w-]*)\\}");
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile("(?<!\\\\[pP])\\{([A-Za-z][\\w-]*)\\}");
   private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|[^\\s\"'])+");
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
 

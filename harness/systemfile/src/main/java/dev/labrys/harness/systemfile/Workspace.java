@@ -8,7 +8,7 @@ import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.keyvalue.line.Dialer;
+import dev.labrys.cluster.keyvalue.line.SocketDialer;
 import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.simulator.api.InProcessFactory;
 import dev.labrys.simulator.api.SimulatedSystem;
@@ -92,7 +92,7 @@ public final class Workspace implements AutoCloseable {
       throw new InvalidInputException(
           "the image %s determines the version: omit the setting 'version'".formatted(image));
     }
-    return new DescribedProgram(launcher, settings, Dialer.SOCKETS);
+    return new DescribedProgram(launcher, settings, SocketDialer.PLAIN);
   }
 
   /// Returns the container image with which the nodes begin.
@@ -143,7 +143,7 @@ public final class Workspace implements AutoCloseable {
         ? new SimulatedServers(
             system,
             settings,
-            new DescribedProgram(launcher, chosen.with(settings), Dialer.SOCKETS),
+            new DescribedProgram(launcher, chosen.with(settings), SocketDialer.PLAIN),
             builds.mode(),
             hosts,
             javaCommands)

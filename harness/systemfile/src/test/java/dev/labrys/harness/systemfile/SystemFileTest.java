@@ -130,9 +130,9 @@ final class SystemFileTest {
             .command(List.of("cat", data + "/file"), Template::words, data.toString());
 
     assertThatThrownBy(() -> new ExternalCommand(command).output())
-        .hasMessageContaining("exited with code 1");
+        .isInstanceOf(IOException.class);
     Files.createFile(allowed);
-    assertThat(new ExternalCommand(command).output()).isEqualTo("made");
+    assertThat(new ExternalCommand(command).output()).endsWith("'start'\nmade");
     Files.delete(allowed);
     assertThat(new ExternalCommand(command).output()).isEqualTo("made");
     assertThat(FileTrees.names(data)).containsExactly("file");

@@ -24,7 +24,7 @@ final class BuildTest {
     Pattern tag = Pattern.compile("@Tag\\(\"(.*)\"\\)");
     List<String> tags = new ArrayList<>(List.of("lint", "gate"));
     areas.stream()
-        .filter(area -> !List.of("suite", "kubernetes").contains(area))
+        .filter(area -> !List.of("suite", "dqlite", "kubernetes").contains(area))
         .forEach(area -> tags.add("night-" + area));
 
     assertThat(

@@ -8,6 +8,8 @@ public sealed interface Change {
   /// Returns the file or directory whose sync makes this change durable.
   int inode();
 
+  /// Gives a name to a file or directory.
+  ///
   /// @param destination the text of a symbolic link; empty for a file or directory
   record Link(int inode, String name, int target, boolean isDirectory, String destination)
       implements Change {

@@ -44,6 +44,8 @@ public final class HttpMapping {
   private final Map<String, HttpText> headers;
   private final Map<String, Call> calls;
 
+  /// An entry.
+  ///
   /// @param request the method and the target
   /// @param version extracts the version of the key from the response to a `get`
   record Call(
@@ -60,6 +62,8 @@ public final class HttpMapping {
     }
   }
 
+  /// Turns the responses that it matches into a reply.
+  ///
   /// @param condition as it is written, for messages
   record Rule(String condition, Pattern status, Optional<Pattern> body, HttpText reply) {}
 
@@ -68,6 +72,8 @@ public final class HttpMapping {
     this.calls = calls;
   }
 
+  /// Parses the value of the field.
+  ///
   /// @param settings the names of the system's settings, which are placeholders
   public static HttpMapping parse(Yaml yaml, Collection<String> settings) {
     YamlFields all = YamlFields.of(yaml);
@@ -172,6 +178,10 @@ public final class HttpMapping {
             name.equals(GET) ? Operations.KEY_VALUE_NAME : name.substring(0, name.indexOf('.')))
         .distinct()
         .toList();
+  }
+
+  Stream<Rule> rules() {
+    return calls.values().stream().flatMap(call -> call.rules().stream());
   }
 
   Map<String, HttpText> headers() {

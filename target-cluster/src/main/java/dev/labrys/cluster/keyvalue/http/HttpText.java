@@ -35,10 +35,14 @@ record HttpText(String text) {
   /// Provides the values of placeholders.
   @FunctionalInterface
   interface Values {
+    /// Returns the value of a placeholder.
+    ///
     /// @throws IOException if there is no such value
     JsonNode get(String name) throws IOException;
   }
 
+  /// Parses a text, and checks its placeholders.
+  ///
   /// @param names the placeholders that may be used. One that ends with `*` is a prefix
   static HttpText parse(Yaml yaml, Collection<String> names) {
     HttpText parsed = new HttpText(YamlFields.text(yaml));

@@ -19,7 +19,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -35,7 +37,10 @@ public final class HttpTranslator implements Dialer {
   private final Map<String, String> settings;
   private final Credentials credentials;
   private final AtomicLong requests = new AtomicLong();
+  private final Set<HttpMapping.Rule> matched = ConcurrentHashMap.newKeySet();
 
+  /// Creates a translator that connects through `dialer`.
+  ///
   /// @param settings the values of the system's settings
   public HttpTranslator(
       HttpMapping mapping, Dialer dialer, Map<String, String> settings, Credentials credentials) {
@@ -67,6 +72,16 @@ public final class HttpTranslator implements Dialer {
   @Override
   public Ticker ticker() {
     return dialer.ticker();
+  }
+
+  /// Returns the conditions of the rules that reply `fail`, and that no response has matched.
+  public List<String> unusedFailureRules() {
+    return mapping
+        .rules()
+        .filter(rule -> rule.reply().text().startsWith("fail") && !matched.contains(rule))
+        .map(HttpMapping.Rule::condition)
+        .distinct()
+        .toList();
   }
 
   /// Gets a path, with the headers that all requests have.
@@ -139,6 +154,7 @@ public final class HttpTranslator implements Dialer {
         Optional<String> match =
             rule.body().isEmpty() ? Optional.of("") : find(rule.body().get(), response.wholeBody());
         if (match.isPresent()) {
+          matched.add(rule);
           HttpText.Values all = responseValues(response, match.get(), values);
           String reply = rule.reply().fill(all).replace('\n', ' ').strip();
           return new Exchange(

@@ -4,14 +4,11 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.keyvalue.NotDoneException;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Opens connections to servers, in the real world or in a simulation. Deadlines are times of its
 /// [#ticker].
 public interface Dialer {
-  Dialer SOCKETS = new SocketDialer(Optional.empty());
-
   /// Carries one line at a time in each direction.
   interface Wire {
     /// Sends a line, and returns the line that the server answers.

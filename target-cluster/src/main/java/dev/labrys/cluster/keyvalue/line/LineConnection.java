@@ -22,7 +22,7 @@ public record LineConnection(String server, Dialer.Wire wire) implements Closeab
   /// @throws NotDoneException if the connection fails
   public static LineConnection open(String server, Address address, long deadline)
       throws IOException {
-    return new LineConnection(server, Dialer.SOCKETS.open(server, address, deadline));
+    return new LineConnection(server, SocketDialer.PLAIN.open(server, address, deadline));
   }
 
   /// Sends a request and returns the text after `ok` in the reply.

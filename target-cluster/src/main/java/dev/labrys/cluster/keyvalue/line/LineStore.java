@@ -45,7 +45,7 @@ public final class LineStore implements KeyValueStore {
   /// @param nodes the names and addresses of the nodes or their gateways, starting with the
   ///   client's own
   public LineStore(SequencedMap<String, Address> nodes, Client.Routing routing) {
-    this(Dialer.SOCKETS, nodes, routing);
+    this(SocketDialer.PLAIN, nodes, routing);
   }
 
   public LineStore(Dialer dialer, SequencedMap<String, Address> nodes, Client.Routing routing) {

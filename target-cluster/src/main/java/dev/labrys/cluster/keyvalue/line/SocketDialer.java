@@ -14,6 +14,8 @@ import javax.net.ssl.SSLContext;
 ///
 /// @param tls applies to [#fetch]; the line protocol is never encrypted
 public record SocketDialer(Optional<SSLContext> tls) implements Dialer {
+  public static final SocketDialer PLAIN = new SocketDialer(Optional.empty());
+
   private static final int CHUNK_BYTES = 1 << 16;
 
   @Override

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.credentials.Credentials;
-import dev.labrys.cluster.keyvalue.line.Dialer;
+import dev.labrys.cluster.keyvalue.line.SocketDialer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -188,7 +188,7 @@ final class HttpTranslatorTest {
       Future<?> _ = thread.submit(() -> serve(server));
       long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
       return new HttpTranslator(
-              parse(MAPPING), Dialer.SOCKETS, Map.of("reads", "strong"), credentials)
+              parse(MAPPING), SocketDialer.PLAIN, Map.of("reads", "strong"), credentials)
           .open("n1", new Address("127.0.0.1", server.getLocalPort()), deadline)
           .exchange(request, deadline);
     }

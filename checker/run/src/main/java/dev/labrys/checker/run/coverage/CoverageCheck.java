@@ -12,7 +12,9 @@ import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Setup;
+import dev.labrys.history.record.Timed;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,6 +161,14 @@ public final class CoverageCheck {
     if (overlapping == 0) {
       return vacuous("no fault under load", "no operation overlapped a fault");
     }
+    if (hasRivalClaims()) {
+      return CheckResult.StatusOnly.anomaly(
+          CHECKER,
+          "several leaders",
+          "several nodes claimed to lead for most of the time without faults, so neither the"
+              + " targets of faults nor the failovers are known: check 'leader' in the system file,"
+              + " or 'status'");
+    }
     long terms = Coverage.termsWithLeader(events);
     // If the system does not report its leader, there are no known terms.
     if (terms == 1 && expectsElection(faults)) {
@@ -175,6 +185,28 @@ public final class CoverageCheck {
                 terms == 0
                     ? "the leaders are not known"
                     : CheckResult.count(terms, "term") + " had a leader"));
+  }
+
+  /// Returns whether claims to lead are too many to be believed. Without terms, no invariant shows
+  /// that.
+  private boolean hasRivalClaims() {
+    Set<String> claimants = new HashSet<>();
+    long balance = 0;
+    for (Timed<Entry.Polled> poll : events.all(Entry.Polled.class)) {
+      claimants.remove(poll.entry().node());
+      if (poll.entry()
+          .status()
+          .filter(status -> status.isLeader() && !status.hasTerm())
+          .isPresent()) {
+        claimants.add(poll.entry().node());
+      }
+      if (!claimants.isEmpty()
+          && events.faults().stream()
+              .noneMatch(fault -> fault.overlaps(poll.nanos(), poll.nanos()))) {
+        balance += claimants.size() > 1 ? 1 : -1;
+      }
+    }
+    return balance > 0;
   }
 
   /// Returns whether the faults should have caused an election. A sole voter has no failover to

@@ -17,13 +17,19 @@ import dev.labrys.history.PublicApi;
 /// ```
 ///
 /// A check may run several times and on several threads, so it must not keep state. A run never
-/// passes if its check throws, takes too long, or also accepts a copy of the history in which every
-/// reply is nonsense.
+/// passes if its check throws, takes too long, or reports nothing even in copies of the history
+/// that have wrong replies.
 @PublicApi
 @FunctionalInterface
 public interface Check {
   /// Reports each violation in the history to `review`.
   void examine(Review review);
+
+  /// Returns a check that is not given histories with wrong replies. Use it only if you have shown
+  /// in another way that `check` can fail.
+  static Check withoutControl(Check check) {
+    return new Examination.Uncontrolled(check);
+  }
 
   /// Returns the check that the history is linearizable with respect to `model`.
   static Check linearizable(Model<?> model) {

@@ -10,25 +10,41 @@ import dev.labrys.history.Value;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Timed;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Runs the [Check] of a workload, which may itself be broken. A check that throws, hangs or can't
 /// fail leaves the run inconclusive, and the result blames the check.
 ///
-/// Whether a check can fail is shown by a control: a copy of the history in which every reply is a
-/// success with the same meaningless result. A check that looks at results at all reports a
-/// violation in it, or throws.
+/// Whether a check can fail is shown by controls: copies of the history with wrong replies. It must
+/// report a violation in one of them. An exception does not count, because it shows only that the
+/// check has looked at the type of a reply.
 public record Examination(RunRecord record, String model, Check check, SearchBudget budget) {
-  private static final Outcome NONSENSE = Outcome.ok(Value.keyword("nonsense"));
+  private static final Value NONSENSE = Value.keyword("nonsense");
+  private static final long LARGE = 1L << 40;
 
   /// The time that a check gets beyond its budget, in which a search can explain its verdict.
   private static final Duration GRACE = Duration.ofSeconds(2);
+
+  /// See [Check#withoutControl].
+  record Uncontrolled(Check check) implements Check {
+    @Override
+    public void examine(Review review) {
+      check.examine(review);
+    }
+  }
 
   public List<CheckResult> results() {
     if (check instanceof Linearizable linearizable && linearizable.isBuiltIn()) {
@@ -72,7 +88,10 @@ public record Examination(RunRecord record, String model, Check check, SearchBud
     List<CheckResult> results = examine();
     boolean isValid = results.stream().allMatch(result -> result.status() == Status.VALID);
     // The check of coverage explains a run without successes.
-    if (!isValid || operations().stream().noneMatch(Operation::isOk) || rejectsControl()) {
+    if (!isValid
+        || check instanceof Uncontrolled
+        || operations().stream().noneMatch(Operation::isOk)
+        || controls().anyMatch(this::rejects)) {
       return results;
     }
     return List.of(
@@ -80,23 +99,59 @@ public record Examination(RunRecord record, String model, Check check, SearchBud
             model,
             Status.VACUOUS,
             "the check can't fail",
-            "the test has checked nothing: the check of %s also accepts this history with every reply replaced by nonsense"
+            "the test may have checked nothing: the check of %s reports no violation even if the replies are replaced by wrong ones"
                 .formatted(model)));
   }
 
-  private boolean rejectsControl() {
-    Review review =
-        new Review(
-            record, model, operations().stream().map(Examination::spoil).toList(), budget, true);
-    try {
-      check.examine(review);
-      return review.isRejected();
-    } catch (RuntimeException | AssertionError _) {
-      return true;
-    }
+  /// Returns the histories with nonsense, with distinct large numbers, with one negative number,
+  /// and with the results of each function in reverse order.
+  private Stream<List<Operation>> controls() {
+    Map<String, Deque<Value>> outputs = new HashMap<>();
+    operations().stream()
+        .filter(Operation::isOk)
+        .forEach(each ->
+            outputs.computeIfAbsent(each.function(), _ -> new ArrayDeque<>()).push(each.output()));
+    return Stream.<Function<Operation, Outcome>>of(
+            _ -> Outcome.ok(NONSENSE),
+            ifOk(each -> distort(each.output(), LARGE - each.index(), true)),
+            ifOk(each -> distort(each.output(), -1, false)),
+            ifOk(each -> Objects.requireNonNull(outputs.get(each.function())).pop()))
+        .map(outcome -> operations().stream().map(each -> spoil(each, outcome)).toList());
   }
 
-  private static Operation spoil(Operation operation) {
+  private static Function<Operation, Outcome> ifOk(Function<Operation, Value> output) {
+    return each -> each.isOk() ? Outcome.ok(output.apply(each)) : each.outcome();
+  }
+
+  /// Returns a value of the same shape, with other contents.
+  private static Value distort(Value value, long number, boolean truth) {
+    return switch (value) {
+      case Value.Bool _ -> Value.of(truth);
+      case Value.Int _ -> Value.of(number);
+      case Value.Text _ -> Value.of(Long.toString(number));
+      case Value.Sequence(List<Value> items) ->
+          new Value.Sequence(items.stream().map(item -> distort(item, number, truth)).toList());
+      case Value.SetOf _ -> new Value.SetOf(Set.of(Value.of(number)));
+      case Value.MapOf(Map<Value, Value> entries) -> {
+        Map<Value, Value> distorted = new LinkedHashMap<>(entries);
+        distorted.replaceAll((_, item) -> distort(item, number, truth));
+        yield new Value.MapOf(distorted);
+      }
+      default -> value;
+    };
+  }
+
+  private boolean rejects(List<Operation> control) {
+    Review review = new Review(record, model, control, budget, true);
+    try {
+      check.examine(review);
+    } catch (RuntimeException | AssertionError _) {
+      // What it has reported until then counts.
+    }
+    return review.isRejected();
+  }
+
+  private static Operation spoil(Operation operation, Function<Operation, Outcome> outcome) {
     return operation.outcome() instanceof Outcome.Unknown
         ? operation
         : new Operation(
@@ -105,7 +160,7 @@ public record Examination(RunRecord record, String model, Check check, SearchBud
             operation.function(),
             operation.key(),
             operation.input(),
-            NONSENSE,
+            outcome.apply(operation),
             operation.callTime(),
             operation.returnTime(),
             operation.callPosition(),

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunScript;
+import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.FaultPhase;
@@ -45,6 +46,16 @@ final class StatusCheckTest {
     run.at(2).leader("n3", 4);
 
     assertThat(violations()).containsExactly("n1 and n3 both led term 4");
+  }
+
+  @Test
+  void leadersWithoutTermsAreCountedButNotCompared() {
+    run.at(1).leader("n1", NodeStatus.NO_TERM);
+    run.at(2).leader("n3", NodeStatus.NO_TERM);
+    run.at(3).follower("n1", NodeStatus.NO_TERM);
+
+    assertThat(violations()).isEmpty();
+    assertThat(Coverage.of(run.events()).leaderChanges()).isEqualTo(1);
   }
 
   @Test

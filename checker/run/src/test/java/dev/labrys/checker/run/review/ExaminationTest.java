@@ -70,10 +70,12 @@ final class ExaminationTest {
         review ->
             review.successes("raed").forEach(read -> review.report(SMALL, new Clue(read, "")));
 
-    assertThat(List.of(_ -> {}, misspelled, Check.linearizable(new Constant(true))))
+    Check onlyTypes = review -> review.successes("read").forEach(read -> read.output().asLong());
+
+    assertThat(List.of(_ -> {}, misspelled, onlyTypes, Check.linearizable(new Constant(true))))
         .extracting(check -> examine(check, 1, 1))
         .allMatch(result -> result.status() == Status.VACUOUS)
-        .allMatch(result -> result.reason().startsWith("the test has checked nothing"));
+        .allMatch(result -> result.reason().startsWith("the test may have checked nothing"));
   }
 
   @Test

@@ -14,6 +14,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.MethodRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.net.URI;
@@ -155,6 +158,7 @@ public record JavaCode(String path, String className, String state) {
     ClassLoader loader = loader(classPath, JavaCode.class.getClassLoader());
     List<Object> objects = new ArrayList<>();
     for (String name : classNames(classes)) {
+      rejectExits(classes.resolve(name.replace('.', '/') + ".class"));
       Class<?> type = loader.loadClass(name);
       for (Constructor<?> constructor : type.getDeclaredConstructors()) {
         if (constructor.getParameterCount() == 0 && isPartOfTest(type)) {
@@ -170,6 +174,18 @@ public record JavaCode(String path, String className, String state) {
               + " constructor without parameters");
     }
     return objects;
+  }
+
+  /// An exit would end Labrys without a verdict, and with any exit code.
+  private void rejectExits(Path classFile) throws IOException {
+    for (PoolEntry entry : ClassFile.of().parse(classFile).constantPool()) {
+      if (entry instanceof MethodRefEntry method
+          && Set.of("java/lang/System", "java/lang/Runtime")
+              .contains(method.owner().asInternalName())
+          && Set.of("exit", "halt").contains(method.name().stringValue())) {
+        throw new InvalidInputException(path + " must not end the JVM: throw an exception instead");
+      }
+    }
   }
 
   /// Returns the class path of Labrys itself.

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class DryRunTest {
+final class StartPreviewTest {
   @Test
   void showsCommandsAndFilesWithoutStartingThem(@TempDir Path folder) throws IOException {
     Files.writeString(

@@ -1,4 +1,4 @@
-package dev.labrys.harness.experiment;
+package dev.labrys.harness.cli.run;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Launch;
@@ -16,19 +16,19 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /// Shows what a system file expands to: each node's addresses, commands and files.
-final class DryRun {
+final class StartPreview {
   private static final String LOOPBACK = "127.0.0.1";
   private static final int NODE_PORTS = 10_000;
   private static final int PROXY_PORTS = 20_000;
   private static final int GATEWAY_PORTS = 30_000;
 
-  private DryRun() {}
+  private StartPreview() {}
 
   static String describe(ClusterPlan plan, Program program) throws IOException {
     List<NodeId> nodes = IntStream.rangeClosed(1, plan.nodes()).mapToObj(NodeId::numbered).toList();
     List<String> lines = new ArrayList<>();
     lines.add("The ports and directories are examples, because each run chooses its own.");
-    try (Closeable _ = StartedCluster.closer(program)) {
+    try (Closeable _ = program instanceof Closeable closeable ? closeable : null) {
       for (NodeId node : nodes) {
         lines.add("\n" + node);
         describe(new ExampleNode(plan, program, nodes, node), lines);
@@ -44,7 +44,7 @@ final class DryRun {
     lines.add(line("clients", "reach it at " + node.advertised(node.node, Program.CLIENT_PORT)));
     for (NodeId peer : node.nodes) {
       if (!peer.equals(node.node)) {
-        lines.add(line("dials", "%s at %s".formatted(peer, node.peer(peer))));
+        lines.add(line("link", "to %s begins at %s".formatted(peer, node.peer(peer))));
       }
     }
     Launch launch = node.program.launch(node);
