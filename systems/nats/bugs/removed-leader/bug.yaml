@@ -8,3 +8,4 @@ upstream:
   searched: 2026-12-29
 symptoms:
   - {finding: failed-admin-operation, version: 2.15.3, faults: [remove]}
+  - {finding: no-recovery, version: 2.15.3, faults: [remove]}
