@@ -123,6 +123,11 @@ final class Ledger {
     boolean isEntitled = isEntitled(node);
     // A compare-and-set that does not match may be answered without a commit.
     boolean isTrivial = request.isOk() && kind == Kind.WRITE && !request.hasChangedState();
+    if (isTrivial) {
+      // Its retries may never match, and would keep the client from writes that can settle the debt.
+      Stream.of(Obligation.of(kind), new Obligation(kind, node, ""))
+          .forEach(obligation -> failedRequests(obligation).remove(request.function()));
+    }
     // The writes of clients at removed nodes count, or a stuck membership change would hide an
     // outage.
     if (request.isOk() ? !isTrivial : isEntitled || (window.isWhole() && kind == Kind.WRITE)) {

@@ -1,5 +1,6 @@
 package dev.labrys.checker.run.liveness;
 
+import dev.labrys.history.record.Request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
@@ -413,6 +414,24 @@ final class LivenessTest {
         });
 
     verdict(expected);
+  }
+
+  @Test
+  void aCompareAndSetThatDoesNotMatchEndsItsRetries() {
+    run.after(1);
+    request("cas", "n1", 7, Outcome.failed(), Map.of());
+    assertThat(retried()).isNotEmpty();
+
+    request("cas", "n1", 7, Outcome.ok(Value.of(false)), Map.of());
+    assertThat(retried()).isEmpty();
+  }
+
+  private Map<Obligation, Request> retried() {
+    LivenessWatch watch = new LivenessWatch(run.events());
+    run.events().all().forEach(watch::accept);
+    run.recorder().toRecord().history().requests().forEach(watch::accept);
+    watch.update(run.nanos());
+    return watch.failing(run.nanos());
   }
 
   @Test
