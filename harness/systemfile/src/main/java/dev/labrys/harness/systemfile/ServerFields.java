@@ -180,11 +180,11 @@ record ServerFields(
     return """
     if [ -e "$0/.labrys-init" ] || [ -z "$(ls -A "$0")" ]; then
       echo "labrys: running 'init'"
-        : >"$0/.labrys-init" && sync -f "$0" &&
+      : >"$0/.labrys-init" && sync -f "$0" &&
         find "$0" -mindepth 1 ! -name .labrys-init -delete && %s &&
         sync -f "$0" && rm "$0/.labrys-init" && sync -f "$0" ||
-          { echo "labrys: 'init' has failed with code $?"; exit 1; }
-        echo "labrys: running 'start'"
+        { echo "labrys: 'init' has failed with code $?"; exit 1; }
+      echo "labrys: running 'start'"
     fi
     exec "$@"\
     """
