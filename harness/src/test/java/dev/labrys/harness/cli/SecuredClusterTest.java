@@ -139,6 +139,51 @@ final class SecuredClusterTest {
   }
 
   @Test
+  void httpMappingUsesTlsAndThePassword() throws IOException {
+    Path system =
+        Files.writeString(
+            folder.resolve("mapped.yaml"),
+            """
+            name: mapped
+            start: unused
+            election-timeout: 1s
+            credentials: [tls, password]
+            http:
+              headers: {Authorization: "{basic-auth}"}
+              get: {request: "GET /{key}", replies: {204: ok -}}
+            """);
+    Optional<Path> cert = Optional.of(secrets.resolve("server.pem"));
+    Optional<Path> key = Optional.of(secrets.resolve("server.key"));
+    String login = "Basic " + SecuredEtcd.base64("tester:" + SecuredEtcd.PASSWORD);
+    HttpsServer server = HttpsServer.create(ANY_PORT, 0);
+    server.setHttpsConfigurator(new HttpsConfigurator(new Tls(cert, cert, key, Optional.empty()).context()));
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(
+                login.equals(exchange.getRequestHeaders().getFirst("Authorization")) ? 204 : 401, -1);
+          }
+        });
+    try {
+      server.start();
+      Path file = Path.of(clusterFile(TLS + LOGIN, "127.0.0.1:" + server.getAddress().getPort()));
+      String text = Files.readString(file).replace("system: etcd", "system: " + system);
+
+      Files.writeString(file, text);
+      CommandLineResult checked = on(file.toString(), "systems check");
+      assertThat(checked.exitCode()).as("%s", checked).isZero();
+
+      Files.writeString(file, text.replace("ca: ca", "ca: other-ca"));
+      assertThat(on(file.toString(), "systems check").out()).contains("is not trusted");
+      Files.writeString(file, text.replace("file: password", "file: wrong"));
+      assertThat(on(file.toString(), "systems check").out()).contains("HTTP 401");
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
   void runWithAWrongPasswordNamesTheCause() throws IOException {
     String fields = TLS + "user: tester\npassword-file: wrong\n";
 
