@@ -18,6 +18,8 @@ http:
 leader: {url: /cluster/status, is: '"IsLeader":true'}
 setup: [{request: unique-ids.generate ready null, on: each}]
 election-timeout: 6s
+# An election, and the 15 s for which a new leader waits for volume servers (WarmupPulseMultiplier).
+recovery: 25s
 rate: 10
 clients: 3
 settings: {version: 4.18.0}

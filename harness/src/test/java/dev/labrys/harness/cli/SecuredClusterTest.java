@@ -156,13 +156,15 @@ final class SecuredClusterTest {
     Optional<Path> key = Optional.of(secrets.resolve("server.key"));
     String login = "Basic " + SecuredEtcd.base64("tester:" + SecuredEtcd.PASSWORD);
     HttpsServer server = HttpsServer.create(ANY_PORT, 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(new Tls(cert, cert, key, Optional.empty()).context()));
+    server.setHttpsConfigurator(
+        new HttpsConfigurator(new Tls(cert, cert, key, Optional.empty()).context()));
     server.createContext(
         "/",
         exchange -> {
           try (exchange) {
             exchange.sendResponseHeaders(
-                login.equals(exchange.getRequestHeaders().getFirst("Authorization")) ? 204 : 401, -1);
+                login.equals(exchange.getRequestHeaders().getFirst("Authorization")) ? 204 : 401,
+                -1);
           }
         });
     try {

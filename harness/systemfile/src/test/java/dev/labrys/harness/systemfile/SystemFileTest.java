@@ -129,8 +129,7 @@ final class SystemFileTest {
         new ServerFields.Start(Optional.of(init), Optional.empty())
             .command(List.of("cat", data + "/file"), Template::words, data.toString());
 
-    assertThatThrownBy(() -> new ExternalCommand(command).output())
-        .isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> new ExternalCommand(command).output()).isInstanceOf(IOException.class);
     Files.createFile(allowed);
     assertThat(new ExternalCommand(command).output()).endsWith("'start'\nmade");
     Files.delete(allowed);

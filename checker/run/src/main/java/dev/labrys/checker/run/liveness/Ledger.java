@@ -124,7 +124,8 @@ final class Ledger {
     // A compare-and-set that does not match may be answered without a commit.
     boolean isTrivial = request.isOk() && kind == Kind.WRITE && !request.hasChangedState();
     if (isTrivial) {
-      // Its retries may never match, and would keep the client from writes that can settle the debt.
+      // Its retries may never match, and would keep the client from writes that can settle the
+      // debt.
       Stream.of(Obligation.of(kind), new Obligation(kind, node, ""))
           .forEach(obligation -> failedRequests(obligation).remove(request.function()));
     }

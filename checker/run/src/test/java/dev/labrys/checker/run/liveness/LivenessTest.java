@@ -1,6 +1,5 @@
 package dev.labrys.checker.run.liveness;
 
-import dev.labrys.history.record.Request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
@@ -15,6 +14,7 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.FaultPhase;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.Request;
 import dev.labrys.history.record.Resource;
 import dev.labrys.history.record.RunHistory;
 import dev.labrys.history.record.Tolerance;
