@@ -130,13 +130,13 @@ public record ClusterSelection(
     Deployment preferred = defaultDeployment.apply(tested.value());
     UserCode code =
         new UserCode(Stream.concat(tested.value().java().stream(), java.stream()).toList());
-    Deployment usual =
+    Deployment fallback =
         preferred == Deployment.SIMULATION && code.needsRealNodes()
             ? tested.value().realDeployment()
             : preferred;
     return new ClusterPlan(
             tested,
-            deployment.orElse(image.isEmpty() ? usual : Deployment.CONTAINERS),
+            deployment.orElse(image.isEmpty() ? fallback : Deployment.CONTAINERS),
             nodes.orElse(tested.value().fixedNodes().map(List::size).orElse(defaultNodes)),
             tested
                 .value()

@@ -183,7 +183,7 @@ record ServerFields(
       : >"$0/.labrys-init" && sync -f "$0" &&
         find "$0" -mindepth 1 ! -name .labrys-init -delete && %s &&
         sync -f "$0" && rm "$0/.labrys-init" && sync -f "$0" ||
-        { echo "labrys: 'init' has failed with code $?"; exit 1; }
+        { echo "labrys: 'init' has failed with code $?" >&2; exit 1; }
       echo "labrys: running 'start'"
     fi
     exec "$@"\

@@ -129,7 +129,8 @@ final class SystemFileTest {
         new ServerFields.Start(Optional.of(init), Optional.empty())
             .command(List.of("cat", data + "/file"), Template::words, data.toString());
 
-    assertThatThrownBy(() -> new ExternalCommand(command).output()).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> new ExternalCommand(command).output())
+        .hasMessageEndingWith("'init' has failed with code 1");
     Files.createFile(allowed);
     assertThat(new ExternalCommand(command).output()).endsWith("'start'\nmade");
     Files.delete(allowed);
