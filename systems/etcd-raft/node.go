@@ -46,6 +46,8 @@ type node struct {
 	applies []Message
 	// The configuration changes that were delayed since the state machine last caught up.
 	slowChanges int
+	// Whether entries that were committed during a slow batch are still waiting.
+	isCatchingUp bool
 	// Whether the next Ready must wait for a tick.
 	isBusy bool
 

@@ -112,21 +112,25 @@ func (n *node) finishWrite() {
 	}
 }
 
-// scheduleApply makes one batch in ten slow, unless many more entries are waiting: with small
-// batches, the node would never catch up with its clients. A follower is often slow to change its
-// configuration, so that the leader gets further changes ahead.
+// scheduleApply makes one batch in ten slow, but no further one until the node has caught up: with
+// small batches, the delays would add up to more than the recovery bound. A follower is often slow
+// to change its configuration, so that the leader gets further changes ahead.
 func (n *node) scheduleApply() {
 	const maxBacklog, maxSlowChanges = 8, 2
 	batch, delay := n.applies[0].Entries, n.upTo(n.applyDelay)
-	isBehind := n.state.Commit > get(batch[len(batch)-1].Index)+maxBacklog
+	last := get(batch[len(batch)-1].Index)
+	isBehind := n.state.Commit > last+maxBacklog
 	if !isBehind {
 		n.slowChanges = 0
 	}
 	if !n.isLeader() && n.slowChanges < maxSlowChanges && slices.ContainsFunc(batch, isConfChange) && n.env.Rand.Intn(2) == 0 {
 		n.slowChanges++
 		delay = n.applyDelay
-	} else if n.env.Rand.Intn(10) > 0 || isBehind {
+	} else if n.env.Rand.Intn(10) > 0 || isBehind || n.isCatchingUp {
 		delay /= 100
+		n.isCatchingUp = n.isCatchingUp && n.state.Commit > last
+	} else {
+		n.isCatchingUp = true
 	}
 	n.env.SetTimer(applyTimer, delay)
 }
