@@ -83,8 +83,9 @@ final class WipeCheck {
     }
     if (reads.isEmpty()) {
       return new SystemCheck.Result(
-          SystemCheck.Grade.WARNING,
-          "no workload reads data back, so its deletion can't be tested");
+          false,
+          "no workload has final reads, so the deletion of its data can't be tested: add them, or"
+              + " add a broken configuration under 'verify' and use --verify");
     }
     Map<Read, Value> before =
         readAll(reads.stream().filter(read -> !read.isDestructive()).toList());

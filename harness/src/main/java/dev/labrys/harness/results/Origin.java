@@ -1,10 +1,10 @@
 package dev.labrys.harness.results;
 
 import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.cluster.host.ShellWords;
 import dev.labrys.harness.campaign.RunId;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.experiment.spec.KnownFinding;
-import dev.labrys.harness.experiment.store.Replay;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -75,7 +75,7 @@ public record Origin(
   /// Returns the command that repeats one run of a hunt, and needs no saved file.
   Optional<String> repeat(RunId run) {
     String words =
-        arguments.stream().map(word -> " " + Replay.quote(word)).collect(Collectors.joining());
+        arguments.stream().map(word -> " " + ShellWords.quote(word)).collect(Collectors.joining());
     return seed.map(
         number -> "labrys hunt%s --seed %d --only %d".formatted(words, number, run.number()));
   }

@@ -5,6 +5,7 @@ import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.liveness.Trend;
 import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.host.ShellWords;
 import dev.labrys.harness.campaign.CampaignOutcome;
 import dev.labrys.harness.campaign.Finding;
 import dev.labrys.harness.campaign.Goal;
@@ -369,16 +370,16 @@ public record Summarizer(
       if (finding.labels().reports().stream().anyMatch(Summarizer::hasFix)) {
         steps.add(new Summary.Step("patch", "--set fixes=all"));
       }
-      steps.add(new Summary.Step("ignore", "--ignore " + Replay.quote(entryFor(finding))));
+      steps.add(new Summary.Step("ignore", "--ignore " + ShellWords.quote(entryFor(finding))));
     }
     if (finding.isNew() && kind == Origin.Kind.SUITE) {
       String file =
-          Replay.quote(display.apply(Path.of(results.night().orElseThrow().file())).toString());
+          ShellWords.quote(display.apply(Path.of(results.night().orElseThrow().file())).toString());
       steps.add(
           new Summary.Step(
               "accept",
               "%s suite accept %s %s --issue URL --until DATE"
-                  .formatted(Replay.launcher(), Replay.quote(finding.id()), file)));
+                  .formatted(Replay.launcher(), ShellWords.quote(finding.id()), file)));
     }
     return steps;
   }

@@ -12,7 +12,6 @@ import dev.labrys.history.record.Tolerance;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Generates the reference of system files from the tables that their parser uses.
@@ -61,12 +60,12 @@ final class SystemFileReferenceTest {
   @Test
   void pageIsCurrent() throws IOException {
     StringBuilder page = new StringBuilder(INTRODUCTION);
-    for (Field.Scope scope : Field.Scope.values()) {
-      page.append("\n## %s\n".formatted(heading(scope).strip()));
-      page.append(tableHead("Field", "Type", "Default", "Description"));
-      Stream.of(Field.values())
-          .filter(field -> field.scope() == scope)
-          .forEach(field -> page.append(describe(field)));
+    for (Field field : Field.values()) {
+      if (!heading(field).isEmpty()) {
+        page.append("\n## %s\n".formatted(heading(field).strip()));
+        page.append(tableHead("Field", "Type", "Default", "Description"));
+      }
+      page.append(describe(field));
     }
     page.append("\n## Conditions\n").append(tableHead("Under `tolerates`", "The system promises"));
     for (Tolerance tolerance : Tolerance.values()) {
@@ -82,22 +81,23 @@ final class SystemFileReferenceTest {
     assertThat(Field.KNOWN.nested()).map(Field::key).hasSameElementsAs(KnownFinding.FIELDS);
   }
 
-  private static String heading(Field.Scope scope) {
-    return switch (scope) {
-      case ALL -> "Every system";
-      case BUILDS -> "Building";
-      case ADAPTERS -> "Libraries in the simulator";
-      case SERVERS -> "Servers";
-      case OPERATORS ->
+  /// Returns the heading of the section that begins with a field, or an empty string.
+  private static String heading(Field field) {
+    return switch (field) {
+      case NAME -> "Every system";
+      case NEEDS -> "Building";
+      case SIMULATE -> "Libraries in the simulator";
+      case START -> "Servers";
+      case PROGRAM ->
           "Versions and commands\n\nSee [Test what operators do](../how-to/operators.md).";
-      case CONTAINERS ->
+      case IMAGE ->
           """
           Servers in containers
 
           Without an image, `--deploy containers` uses the programs of the host. The host's paths
           behind the placeholders of `start` and `environment` are mounted read-only.
           """;
-      case JAVA_SERVERS ->
+      case PREFER_SIMULATION ->
           """
           Java servers in the simulator
 
@@ -105,8 +105,9 @@ final class SystemFileReferenceTest {
           [simulates the server](../how-to/java-servers.md). Such a system also has the setting
           `file-system`, which decides what a power loss may lose: `ext4` by default, or `posix`.
           """;
-      case HUNTS -> "Hunts";
-      case VERIFICATION -> "Runs with known verdicts";
+      case VARY -> "Hunts";
+      case VERIFY -> "Runs with known verdicts";
+      default -> "";
     };
   }
 

@@ -4,6 +4,7 @@ import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
+import dev.labrys.cluster.host.ShellWords;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -120,7 +121,7 @@ record PacketRules(
     commands.add("set -e");
     commands.add(undo());
     if (!lost.isEmpty() || clientBlock.isPresent()) {
-      commands.add("nft " + Shell.quoted(filter()));
+      commands.add("nft " + ShellWords.quote(filter()));
     }
     int band = 1;
     for (Map.Entry<String, LinkState.Delayed> entry : delays.entrySet()) {

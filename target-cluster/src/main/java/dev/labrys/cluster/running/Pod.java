@@ -2,6 +2,7 @@ package dev.labrys.cluster.running;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.ShellWords;
 import dev.labrys.cluster.running.ClusterFile.ShellCommand;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -196,7 +197,7 @@ final class Pod {
 
   private static void create(String input, String command) throws IOException {
     try {
-      Shell.LOCAL.run("printf %%s %s | %s".formatted(Shell.quoted(input), command));
+      Shell.LOCAL.run("printf %%s %s | %s".formatted(ShellWords.quote(input), command));
     } catch (IOException e) {
       throw new IOException("cannot create the helper container: " + Shell.reason(e), e);
     }

@@ -4,6 +4,7 @@ import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
+import dev.labrys.cluster.host.ShellWords;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +92,7 @@ final class ProxyRules {
   }
 
   private static String post(String url, String json) {
-    return "%s -f -X POST -d %s %s".formatted(CURL, Shell.quoted(json), url);
+    return "%s -f -X POST -d %s %s".formatted(CURL, ShellWords.quote(json), url);
   }
 
   /// Returns why the proxies of a node cannot be used; empty if they can.

@@ -7,6 +7,7 @@ import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.ShellWords;
 import dev.labrys.cluster.running.ClusterFile.ShellCommand;
 import dev.labrys.history.record.NodeState;
 import java.io.IOException;
@@ -306,7 +307,7 @@ final class RunningNode {
 
   /// Returns `script` as a command that runs as root.
   static String asRoot(ClusterFile file, String script) {
-    return file.asRoot().isEmpty() ? script : file.asRoot() + " sh -c " + Shell.quoted(script);
+    return file.asRoot().isEmpty() ? script : file.asRoot() + " sh -c " + ShellWords.quote(script);
   }
 
   /// Sends a heartbeat to all timers of this node.

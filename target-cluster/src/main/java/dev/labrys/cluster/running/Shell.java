@@ -2,6 +2,7 @@ package dev.labrys.cluster.running;
 
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.ShellWords;
 import dev.labrys.cluster.watch.LogTail;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -101,12 +102,7 @@ record Shell(List<String> words) {
 
   /// Returns the command line that a user would type to run `command` through this shell.
   String commandLine(String command) {
-    return equals(LOCAL) ? command : String.join(" ", words) + " " + quoted(command);
-  }
-
-  /// Quotes `text` as a single argument for a POSIX shell.
-  static String quoted(String text) {
-    return "'" + text.replace("'", "'\\''") + "'";
+    return equals(LOCAL) ? command : String.join(" ", words) + " " + ShellWords.quote(command);
   }
 
   /// Thrown if a command exits with an error or times out.

@@ -5,6 +5,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.host.ProcessGuard;
+import dev.labrys.cluster.host.ShellWords;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// The `kubernetes` section of a [ClusterFile].
 ///
@@ -110,9 +110,7 @@ public record StatefulSet(
 
   /// Returns a `kubectl` command for a shell.
   String command(String... arguments) {
-    return kubectl(arguments).stream()
-        .map(word -> word.matches("[\\w=:/.-]+") ? word : Shell.quoted(word))
-        .collect(Collectors.joining(" "));
+    return ShellWords.join(kubectl(arguments));
   }
 
   /// Starts a `kubectl` command that runs until its standard input is closed, which also happens if

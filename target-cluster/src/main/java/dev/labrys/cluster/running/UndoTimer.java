@@ -2,6 +2,7 @@ package dev.labrys.cluster.running;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.ShellWords;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -86,7 +87,7 @@ final class UndoTimer {
           echo $! >"$d/pid"
         fi
         """
-            .formatted(Shell.quoted(WATCHER_SCRIPT), Math.max(1, timeout.toSeconds() * 3 / 4));
+            .formatted(ShellWords.quote(WATCHER_SCRIPT), Math.max(1, timeout.toSeconds() * 3 / 4));
   }
 
   /// Ensures that `undo` will be run, even if this process is killed now.
@@ -101,7 +102,7 @@ final class UndoTimer {
         [ -d "$d" ] || mkdir -m 700 "$d" || exit 1
         [ -O "$d" ] && printf %d >"$d/alive" && printf '%%s\\n' %s >"$d/undo-%s" || exit 1
         """
-                .formatted(folder, heartbeats, Shell.quoted(undo), fault)
+                .formatted(folder, heartbeats, ShellWords.quote(undo), fault)
             + start);
     exists = true;
     armed.add(fault);

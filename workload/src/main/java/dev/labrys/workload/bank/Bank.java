@@ -51,7 +51,7 @@ public final class Bank implements Workload, KeyedScript {
 
   @Override
   public Check check() {
-    return Check.withoutControl(review -> review.byKey().forEach(bank -> check(bank, review)));
+    return review -> review.byKey().forEach(bank -> check(bank, review));
   }
 
   @Override

@@ -30,7 +30,7 @@ public final class StreamWorkload implements Workload, KeyedScript {
 
   @Override
   public Check check() {
-    return Check.withoutControl(StreamCheck::check);
+    return StreamCheck::check;
   }
 
   @Override

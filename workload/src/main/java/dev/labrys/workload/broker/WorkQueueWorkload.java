@@ -30,7 +30,7 @@ public final class WorkQueueWorkload implements Workload, KeyedScript {
 
   @Override
   public Check check() {
-    return Check.withoutControl(WorkQueueCheck::check);
+    return WorkQueueCheck::check;
   }
 
   @Override

@@ -41,7 +41,7 @@ public final class UniqueIds implements Workload, KeyedScript {
 
   @Override
   public Check check() {
-    return Check.withoutControl(UniqueIds::check);
+    return UniqueIds::check;
   }
 
   @Override

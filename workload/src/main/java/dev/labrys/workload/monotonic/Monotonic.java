@@ -46,8 +46,7 @@ public final class Monotonic implements Workload, KeyedScript {
 
   @Override
   public Check check() {
-    return Check.withoutControl(
-        review -> review.byKey().forEach(operations -> check(operations, review)));
+    return review -> review.byKey().forEach(operations -> check(operations, review));
   }
 
   @Override

@@ -26,7 +26,7 @@ public final class WatchWorkload implements Workload {
 
   @Override
   public Check check() {
-    return Check.withoutControl(Watches::check);
+    return Watches::check;
   }
 
   @Override

@@ -125,6 +125,7 @@ public final class CheckCommand implements Callable<Integer> {
 
   @Option(
       names = "--memory",
+      hidden = true,
       paramLabel = "SIZE",
       converter = SizeArgument.class,
       description =

@@ -2,6 +2,7 @@ package dev.labrys.harness.cli.run;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.Symptom;
+import dev.labrys.cluster.host.ShellWords;
 import dev.labrys.harness.campaign.CampaignOutcome;
 import dev.labrys.harness.campaign.Deadline;
 import dev.labrys.harness.campaign.Finding;
@@ -177,6 +178,6 @@ public final class KeepCommand implements Callable<Integer> {
     }
     terminal.print(
         "  run it with: %s replay %s --trust%n"
-            .formatted(Replay.quote(Replay.launcher()), Replay.quote(file.toString())));
+            .formatted(ShellWords.quote(Replay.launcher()), ShellWords.quote(file.toString())));
   }
 }

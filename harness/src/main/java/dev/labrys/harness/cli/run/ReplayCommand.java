@@ -126,6 +126,7 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Option(
       names = "--exact-faults",
+      hidden = true,
       description =
           "Inject the recorded faults at the same times and on the same nodes, instead of"
               + " resolving targets such as 'leader' again.")

@@ -37,7 +37,7 @@ public record Replay(Experiment experiment, RunFolder folder) {
   /// Returns a command that takes a saved run.
   public static String command(String name, Path run, List<String> options) {
     return Stream.concat(Stream.of(launcher(), name, run.toString()), options.stream())
-        .map(Replay::quote)
+        .map(ShellWords::quote)
         .collect(Collectors.joining(" "));
   }
 
@@ -73,11 +73,6 @@ public record Replay(Experiment experiment, RunFolder folder) {
   /// Adds an option and its value, quoted for a shell if necessary.
   public static void add(List<String> words, String option, String value) {
     words.add(option);
-    words.add(quote(value));
-  }
-
-  /// Quotes a word for a shell if necessary.
-  public static String quote(String word) {
-    return ShellWords.quote(word);
+    words.add(ShellWords.quote(value));
   }
 }

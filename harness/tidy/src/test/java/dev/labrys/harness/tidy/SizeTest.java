@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
@@ -26,10 +25,6 @@ final class SizeTest {
   private static final int METHOD = 60;
   private static final int MAIN_FILE = 600;
   private static final int TEST_FILE = 800;
-
-  /// The constants of a top-level enum. They form a table, which splitting would make harder to
-  /// read.
-  private static final Pattern TABLE = Pattern.compile("(?ms)^(?:public )?enum .*?;$");
 
   @Test
   void filesAndMethodsAreShort() throws IOException {
@@ -67,7 +62,7 @@ final class SizeTest {
   private static List<String> tooLong(List<Source> sources) throws IOException {
     List<String> complaints = new ArrayList<>();
     for (Source source : sources) {
-      long lines = TABLE.matcher(source.text).replaceFirst("").lines().count();
+      long lines = source.text.lines().count();
       int allowed = source.getName().contains("src/test/") ? TEST_FILE : MAIN_FILE;
       if (lines > allowed) {
         complaints.add(

@@ -25,12 +25,6 @@ public interface Check {
   /// Reports each violation in the history to `review`.
   void examine(Review review);
 
-  /// Returns a check that is not given histories with wrong replies. Use it only if you have shown
-  /// in another way that `check` can fail.
-  static Check withoutControl(Check check) {
-    return new Examination.Uncontrolled(check);
-  }
-
   /// Returns the check that the history is linearizable with respect to `model`.
   static Check linearizable(Model<?> model) {
     return new Linearizable("linearizable", model);

@@ -38,14 +38,6 @@ public record Examination(RunRecord record, String model, Check check, SearchBud
   /// The time that a check gets beyond its budget, in which a search can explain its verdict.
   private static final Duration GRACE = Duration.ofSeconds(2);
 
-  /// See [Check#withoutControl].
-  record Uncontrolled(Check check) implements Check {
-    @Override
-    public void examine(Review review) {
-      check.examine(review);
-    }
-  }
-
   public List<CheckResult> results() {
     if (check instanceof Linearizable linearizable && linearizable.isBuiltIn()) {
       return examine();
@@ -89,7 +81,6 @@ public record Examination(RunRecord record, String model, Check check, SearchBud
     boolean isValid = results.stream().allMatch(result -> result.status() == Status.VALID);
     // The check of coverage explains a run without successes.
     if (!isValid
-        || check instanceof Uncontrolled
         || operations().stream().noneMatch(Operation::isOk)
         || controls().anyMatch(this::rejects)) {
       return results;
