@@ -12,7 +12,8 @@ gateway: env PYTHONPATH={build}:{here}/../../../sdk/templates/gateway/python pyt
 leader: {log: '"newState":"PRIMARY","oldState"', until: '"oldState":"PRIMARY"'}
 setup: [{request: "initiate {all}", on: each}, {request: put ready 1, on: each}]
 election-timeout: 3s
-# The driver may wait for a cut connection for 5 s, and then has to find the new primary.
+# The timers in gateway.py: after an election (2 s, and another if it is split), the driver may wait
+# for a cut connection (socketTimeoutMS, 5 s), and then look for the primary (2 s).
 recovery: 15s
 rate: 50
 settings: {version: 8.0.23, reads: readConcernLevel=linearizable}

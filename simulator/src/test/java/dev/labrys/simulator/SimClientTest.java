@@ -1,5 +1,6 @@
 package dev.labrys.simulator;
 
+import java.nio.charset.StandardCharsets;
 import static dev.labrys.simulator.ScriptedSystem.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,6 +89,20 @@ final class SimClientTest {
 
     assertThat(invoke(client, WRITE)).isInstanceOf(Outcome.Failed.class);
     assertThat(nodesTried()).contains(1, 2, 3);
+  }
+
+  @Test
+  void sendsOwnOperationAsOneRequest() {
+    SimClient own =
+        new SimClient(
+            system.simulation, system, Operations.of(List.of("seats")), 1, false, 5 * SECOND);
+    respond(id -> List.of(Output.Reply.ok(id, "[7, true]")));
+
+    assertThat(invoke(own, new Action("seats", "book", Value.of(3), Value.of(7))))
+        .isEqualTo(Outcome.ok(Value.sequence(Value.of(7), Value.of(true))));
+    assertThat(system.received(Input.Request.class))
+        .map(each -> new String(((Input.Request) each.input()).data(), StandardCharsets.UTF_8))
+        .containsExactly("seats.book seats/3 7");
   }
 
   @Test
