@@ -38,7 +38,7 @@ final class DryRun implements PlanEnvironment {
   }
 
   @Override
-  public int begin(Fault fault) {
+  public int begin(Fault fault, long plannedNanos) {
     return 0;
   }
 

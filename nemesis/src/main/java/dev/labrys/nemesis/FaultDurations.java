@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// Counts the duration of a fault from the time at which it is in force, by delaying its healing
-/// for as long as its injection took. All methods run on the timeline's thread.
+/// for as long as its start and its injection were late. All methods run on the timeline's thread.
 final class FaultDurations {
   private final Timeline timeline;
   private final Map<Integer, Injection> injections = new HashMap<>();
@@ -24,9 +24,13 @@ final class FaultDurations {
 
   /// Notes that the injection of a fault has begun. Instantaneous faults, membership changes and
   /// commands are ignored, because the cluster may never confirm them.
-  void begin(int entry, Fault fault) {
+  ///
+  /// @param plannedNanos the time for which it was planned, which on a busy host may be long past
+  void begin(int entry, Fault fault, long plannedNanos) {
     if (!fault.isEvent() && !fault.changesMembers() && !fault.has(FaultEffect.RUNS_COMMAND)) {
-      injections.put(entry, new Injection(timeline.nowNanos(), new CompletableFuture<>()));
+      injections.put(
+          entry,
+          new Injection(Math.min(plannedNanos, timeline.nowNanos()), new CompletableFuture<>()));
     }
   }
 
@@ -36,7 +40,8 @@ final class FaultDurations {
         .ifPresent(injection -> injection.endNanos().complete(timeline.nowNanos()));
   }
 
-  /// Runs `heal` once the fault has been in force for as long as has passed since it began.
+  /// Runs `heal` once the fault has been in force for as long as has passed since its planned
+  /// start.
   void end(int entry, Runnable heal) {
     Injection injection = injections.get(entry);
     long nowNanos = timeline.nowNanos();

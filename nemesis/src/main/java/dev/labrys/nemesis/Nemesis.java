@@ -170,12 +170,12 @@ public final class Nemesis {
     }
 
     @Override
-    public int begin(Fault fault) {
+    public int begin(Fault fault, long plannedNanos) {
       int entry = newEntry();
       if (fault.has(FaultEffect.CHANGES_VERSION)) {
         awaited.put(entry, _ -> {});
       }
-      durations.begin(entry, fault);
+      durations.begin(entry, fault, clock.toTimeline(plannedNanos));
       start(entry, fault);
       return entry;
     }

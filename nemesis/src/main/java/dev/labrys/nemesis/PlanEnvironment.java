@@ -14,7 +14,9 @@ interface PlanEnvironment {
   /// Injects a fault.
   ///
   /// @return the ID of the fault, for [#end]
-  int begin(Fault fault);
+  ///
+  /// @param plannedNanos the time for which it was planned, and from which its end is computed
+  int begin(Fault fault, long plannedNanos);
 
   /// Heals an injected fault.
   void end(int number);

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -137,10 +138,11 @@ final class PlanRun {
       // A membership that the plan already has must not be reverted in between.
       List<Fault> continued =
           permanent.stream().filter(Fault::changesMembers).filter(open::containsValue).toList();
-      continued.forEach(environment::begin);
+      Consumer<Fault> begin = fault -> environment.begin(fault, environment.nowNanos());
+      continued.forEach(begin);
       open.keySet().forEach(environment::end);
       open.clear();
-      permanent.stream().filter(fault -> !continued.contains(fault)).forEach(environment::begin);
+      permanent.stream().filter(fault -> !continued.contains(fault)).forEach(begin);
       environment.over();
     }
   }
@@ -248,7 +250,7 @@ final class PlanRun {
   }
 
   private void inject(Node node, Plan.Task.Inject inject, long time, LongConsumer onDone) {
-    int number = begin(node, inject.fault());
+    int number = begin(node, inject.fault(), time);
     switch (inject.length()) {
       case Plan.Length.Drawn(TimeRange length) -> {
         long end = time + draw(node, length);
@@ -283,14 +285,14 @@ final class PlanRun {
     }
   }
 
-  private int begin(Node node, Fault fault) {
+  private int begin(Node node, Fault fault, long time) {
     faults++;
     if (faults > Plan.MAX_FAULTS) {
       environment.skip(
           node.step(), "the plan reached its limit of %d faults".formatted(Plan.MAX_FAULTS));
       return -1;
     }
-    int number = environment.begin(bind(fault, node.bindings()));
+    int number = environment.begin(bind(fault, node.bindings()), time);
     if (!fault.isEvent()) {
       open.put(number, fault);
     }

@@ -623,6 +623,41 @@ final class NemesisTest {
   }
 
   @Test
+  void aFaultThatStartsLateKeepsItsDuration() {
+    new Nemesis(
+            cluster,
+            cluster.nodes(),
+            new StalledTimeline(new SimTimeline(simulation), 2 * SECOND),
+            new Seed(8).stream("nemesis"),
+            recorded::add,
+            incidents::add)
+        .play(Plan.parse("1s..3s pause:target=n1"), new Seed(1), () -> 0, () -> {});
+    simulation.run(60 * SECOND);
+
+    assertThat(incidents)
+        .extracting(Incident::timeNanos)
+        .containsExactly(2 * SECOND, 2 * SECOND, 4 * SECOND, 4 * SECOND);
+  }
+
+  /// Runs no task before `untilNanos`, like a host that stalls.
+  private record StalledTimeline(Timeline timeline, long untilNanos) implements Timeline {
+    @Override
+    public long nowNanos() {
+      return timeline.nowNanos();
+    }
+
+    @Override
+    public void at(long timeNanos, Runnable task) {
+      timeline.at(Math.max(timeNanos, untilNanos), task);
+    }
+
+    @Override
+    public void perform(String lane, long timeout, Work work, Consumer<Optional<Exception>> then) {
+      timeline.perform(lane, timeout, work, then);
+    }
+  }
+
+  @Test
   void holdingAPlanPostponesAllItsLaterSteps() {
     Nemesis held =
         new Nemesis(

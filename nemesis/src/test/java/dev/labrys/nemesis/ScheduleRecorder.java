@@ -45,7 +45,7 @@ final class ScheduleRecorder implements PlanEnvironment {
   }
 
   @Override
-  public int begin(Fault fault) {
+  public int begin(Fault fault, long plannedNanos) {
     entries.add(new TimedFault(now, Plan.NEVER, fault));
     return entries.size() - 1;
   }
