@@ -417,13 +417,8 @@ public abstract class MachineCluster<N extends MachineNode>
 
   @Override
   public Optional<Entry.ResourcesUsed> measure(NodeId node) throws IOException {
-    // An open folder would keep a fault from unmounting the disk.
     return ResourceMeter.measure(
-        node,
-        node(node).visibleProcesses().toList(),
-        options.provisions().contains(NodeProvision.OWN_DISKS)
-            ? Optional.empty()
-            : node(node).localData());
+        node, node(node).visibleProcesses().toList(), node(node).localData());
   }
 
   @Override

@@ -30,6 +30,10 @@ final class ResourceMeter {
 
   static Optional<Entry.ResourcesUsed> measure(
       NodeId node, List<ProcessHandle> processes, Optional<Path> data) {
+    if (processes.isEmpty()) {
+      // Its disk may be unmounted.
+      return Optional.empty();
+    }
     List<Path> folders =
         processes.stream().map(process -> Path.of("/proc", Long.toString(process.pid()))).toList();
     SortedMap<Resource, Long> amounts = new TreeMap<>();
@@ -38,9 +42,7 @@ final class ResourceMeter {
         .ifPresent(sum -> amounts.put(Resource.DESCRIPTORS, sum));
     data.flatMap(folder -> sum(List.of(folder), ResourceMeter::fileBytes))
         .ifPresent(sum -> amounts.put(Resource.DISK, sum));
-    return processes.stream()
-        .findFirst()
-        .map(first -> new Entry.ResourcesUsed(node.name(), first.pid(), amounts));
+    return Optional.of(new Entry.ResourcesUsed(node.name(), processes.getFirst().pid(), amounts));
   }
 
   private static Optional<Long> sum(List<Path> paths, Reading reading) {

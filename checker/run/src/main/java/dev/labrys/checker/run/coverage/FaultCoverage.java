@@ -7,6 +7,7 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.Resource;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.Timed;
 import java.util.ArrayList;
@@ -43,6 +44,9 @@ public final class FaultCoverage {
   /// The intervals that each node spent in each state, as a map from start time to end time.
   private final Map<NodeInState, NavigableMap<Long, Long>> intervals = new HashMap<>();
 
+  /// Whether the data directories were measured, and none ever had any data.
+  private final boolean areDataDirectoriesEmpty;
+
   private record NodeInState(String node, NodeState state) {}
 
   /// What is known about the effect of a fault.
@@ -50,6 +54,7 @@ public final class FaultCoverage {
     VERIFIED("verified"),
     NONE("no effect"),
     UNDAMAGED("changed no file"),
+    NO_DATA("no effect, because the nodes keep no data in {data}"),
     UNCONFIRMED("ended before it was confirmed"),
     UNOBSERVED("not verified");
 
@@ -67,6 +72,12 @@ public final class FaultCoverage {
       traffic.computeIfAbsent(used.nanos(), _ -> new HashSet<>()).addAll(used.entry().links());
     }
     events.all(Entry.ProcessChanged.class).forEach(this::add);
+    this.areDataDirectoriesEmpty =
+        events.entries(Entry.ResourcesUsed.class).stream()
+                .mapToLong(used -> used.amounts().getOrDefault(Resource.DISK, -1L))
+                .max()
+                .orElse(-1)
+            == 0;
   }
 
   /// Returns the required faults of which none has taken effect so far, as far as that can be
@@ -173,6 +184,11 @@ public final class FaultCoverage {
     List<String> nodes = fault.fault().nodes();
     if (events.hasLeftFilesIntact(fault)) {
       return Effect.UNDAMAGED;
+    }
+    if (fault.has(
+            FaultEffect.LOSES_UNSYNCED_DATA, FaultEffect.FAILS_WRITES, FaultEffect.DELAYS_WRITES)
+        && areDataDirectoriesEmpty) {
+      return Effect.NO_DATA;
     }
     if (fault.has(FaultEffect.MAY_RESTART_PROCESS)) {
       return verifiedIf(nodes.stream().anyMatch(node -> events.hasFired(fault, node)));

@@ -12,9 +12,11 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.FaultPhase;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.Resource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +52,22 @@ final class FaultCoverageTest {
   private void become(List<String> nodes, NodeState state) {
     nodes.forEach(node -> run.after(1).record(new Entry.ProcessChanged(node, state)));
     run.after(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, VACUOUS, keep no data in {data}", "1, VALID, 'verified: 1 power-loss'"})
+  void powerLossCountsOnlyIfTheNodesHaveData(long bytes, Status status, String reason) {
+    run.record(new Entry.ResourcesUsed("n1", 7, new TreeMap<>(Map.of(Resource.DISK, bytes))));
+    List<String> nodes = List.of("n1");
+    fault(
+        "power-loss",
+        nodes,
+        List.of(),
+        () -> become(nodes, NodeState.STOPPED),
+        FaultEffect.STOPS_PROCESS,
+        FaultEffect.LOSES_UNSYNCED_DATA);
+
+    assertThat(reason(status)).contains(reason);
   }
 
   private String reason(Status expected) {
