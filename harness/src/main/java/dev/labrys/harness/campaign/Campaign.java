@@ -115,7 +115,9 @@ public final class Campaign {
     return "%s finished, %s"
         .formatted(
             CheckResult.count(tally.runs(), "run"),
-            CheckResult.count(tally.found().size(), "finding"));
+            CheckResult.count(
+                tally.found().size(),
+                tally.findings().size() > tally.found().size() ? "new finding" : "finding"));
   }
 
   /// Returns whether so many runs have failed to execute that further ones are pointless.

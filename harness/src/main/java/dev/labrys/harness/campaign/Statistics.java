@@ -4,6 +4,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
+import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.checker.run.liveness.Health;
 import dev.labrys.checker.run.liveness.Trend;
 import dev.labrys.harness.experiment.RunReporter;
@@ -28,6 +29,9 @@ import java.util.stream.Stream;
 ///   audited
 /// @param loadNanos the time for which the valid runs were under load
 /// @param judgedNanos the part of that time in which their liveness was judged
+/// @param degradedNanos the part of the judged time in which a minority was away
+/// @param overloadedRuns the number of valid runs during which the host stalled for a tenth of the
+///   time
 /// @param trends an example for each subject
 public record Statistics(
     List<String> versions,
@@ -38,6 +42,8 @@ public record Statistics(
     CrashPointCoverage crashPoints,
     long loadNanos,
     long judgedNanos,
+    long degradedNanos,
+    long overloadedRuns,
     List<Trend> trends,
     Performance performance) {
   public static final Statistics NONE =
@@ -48,6 +54,8 @@ public record Statistics(
           0,
           Coverage.NONE,
           CrashPointCoverage.NONE,
+          0,
+          0,
           0,
           0,
           List.of(),
@@ -66,6 +74,7 @@ public record Statistics(
             .filter(nanos -> nanos != RunReport.NEVER)
             .max()
             .orElse(0);
+    Health health = new Health(events);
     return new Statistics(
         result.record().events().entries(Entry.Configured.class).stream()
             .map(Entry.Configured::version)
@@ -77,7 +86,9 @@ public record Statistics(
         result.coverage(),
         CrashPointCoverage.of(events),
         isValid ? events.loadEndNanos() : 0,
-        isValid ? new Health(events).judgedNanos(_ -> true) : 0,
+        isValid ? health.judgedNanos(_ -> true) : 0,
+        isValid ? health.judgedNanos(health::lacksMinority) : 0,
+        isValid && new HostStalls(events).wasOverloaded(0, events.loadEndNanos()) ? 1 : 0,
         Trend.of(result.record()),
         // A probe has the load of an earlier finding, and not that of its combination.
         isValid && !run.isProbe()
@@ -95,6 +106,8 @@ public record Statistics(
         crashPoints.plus(other.crashPoints),
         loadNanos + other.loadNanos,
         judgedNanos + other.judgedNanos,
+        degradedNanos + other.degradedNanos,
+        overloadedRuns + other.overloadedRuns,
         List.copyOf(
             Stream.concat(trends.stream(), other.trends.stream())
                 .collect(

@@ -121,7 +121,7 @@ final class WipeCheck {
     Action action = read.action();
     return new SystemCheck.Result(
         false,
-        "the files of all nodes were deleted, but %s of key %s of %s through %s still returns %s: nodes must keep their data in {data}, which need not be the working directory of an image, and a gateway must not answer from its own memory"
+        "the files of all nodes were deleted, but %s of key %s of %s through %s still returns %s: nodes must keep their data in {data} (for an image that uses its working directory, add 'WORKDIR /data'), and a gateway must not answer from its own memory"
             .formatted(
                 read.isLocal() ? "local-get" : action.function(),
                 action.key(),

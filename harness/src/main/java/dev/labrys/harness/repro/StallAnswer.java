@@ -23,7 +23,7 @@ public record StallAnswer(Status status, String verdict, String explanation) {
             %s, the leader of term %d, did not commit entry %d in %s, although all nodes were healthy.
             A leader commits entries of earlier terms only together with one of its own (Raft §5.4.2). \
             This violates liveness while clients are idle, but not safety. To avoid it, append a no-op \
-            entry at the start of each term (§8), which the MIT labs do not allow.
+            entry at the start of each term (§8).
             """
                 .formatted(it.leader(), it.term(), it.entry(), Seconds.format(it.idleNanos(), 1)));
       }

@@ -29,6 +29,14 @@ public final class StallText {
 
       """;
 
+  /// The explanation for a cluster whose timers can't be stalled.
+  public static final String NO_LATE_TIMERS =
+      """
+      Labrys can't delay only the timers of these nodes, so it freezes the leader, which leaves the \
+      next one in the same state. With --deploy simulation, it tests late timers too.
+
+      """;
+
   /// The header of the table of fixes.
   public static final String FIX_HEADER = row("fix", "stall", "the pending command", "");
 
@@ -57,8 +65,10 @@ public final class StallText {
                         "",
                         "\n"
                             + "  (*: leader; t2: in term 2; commit 5/7: 5 of its 7 entries are"
-                            + " committed)\n"));
-    return "%s\n%s%s\n".formatted(title(run), timeline, describe(run.outcome()));
+                            + " committed)\n"
+                            + "  (each status is from the node's last poll; –: it did not"
+                            + " answer)\n"));
+    return "%s\n%s%s.%s\n".formatted(title(run), timeline, describe(run.outcome()), followUp(run));
   }
 
   static String describe(StallOutcome outcome) {
@@ -121,7 +131,7 @@ public final class StallText {
     return switch (outcome) {
       case StallOutcome.Stalled _ -> "not committed by the new leader";
       case StallOutcome.Committed it ->
-          "committed by %s after the stall".formatted(Seconds.format(it.nanos(), 1));
+          "committed within %s of its end".formatted(Seconds.format(it.nanos(), 1));
       case StallOutcome.SameLeader _ -> "committed, same leader";
       case StallOutcome.Untested it -> "not tested: " + it.reason();
     };

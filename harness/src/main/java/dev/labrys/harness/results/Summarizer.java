@@ -106,6 +106,11 @@ public record Summarizer(
         .ifPresent(shard ->
             notes.add(
                 "this is shard %s; 'labrys merge' gives the verdict of all".formatted(shard)));
+    if (total.statistics().overloadedRuns() > 0) {
+      notes.add(
+          "the host was overloaded in %s; liveness was not judged while it stalled"
+              .formatted(CheckResult.count(total.statistics().overloadedRuns(), "valid run")));
+    }
     for (Undecided runs : total.undecided()) {
       runs.directory()
           .flatMap(this::path)
@@ -134,10 +139,11 @@ public record Summarizer(
       notes.add(
           total.statistics().judgedNanos() == 0
               ? "liveness was tested only by the recovery at the end of each run"
-              : "liveness was judged for %s of the %s of valid runs"
+              : "liveness was judged for %s of the %s of valid runs, %s of it with a minority away"
                   .formatted(
                       Seconds.format(total.statistics().judgedNanos(), 0),
-                      Seconds.format(total.statistics().loadNanos(), 0)));
+                      Seconds.format(total.statistics().loadNanos(), 0),
+                      Seconds.format(total.statistics().degradedNanos(), 0)));
     }
     if (total.findings().stream()
         .anyMatch(each -> !each.isNew() && each.labels().cause().isEmpty())) {

@@ -72,6 +72,8 @@ public final class Tallies {
               CrashPointCoverage.NONE,
               0,
               0,
+              0,
+              0,
               List.of(),
               Performance.NONE));
     }

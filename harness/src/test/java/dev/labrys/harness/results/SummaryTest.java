@@ -223,6 +223,8 @@ final class SummaryTest {
                 CrashPointCoverage.NONE,
                 0,
                 0,
+                0,
+                0,
                 List.of(),
                 Performance.NONE));
 
@@ -247,6 +249,8 @@ final class SummaryTest {
                     0,
                     Coverage.NONE,
                     CrashPointCoverage.NONE,
+                    0,
+                    0,
                     0,
                     0,
                     List.of(),

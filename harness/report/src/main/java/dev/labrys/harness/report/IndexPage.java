@@ -70,7 +70,7 @@ public record IndexPage(Path directory, SequencedMap<Path, Listing> listings) {
   }
 
   private static String duration(long seconds) {
-    return seconds < 120 ? seconds + " s" : seconds / 60 + " min";
+    return seconds < 120 ? seconds + " s" : Math.round(seconds / 60.0) + " min";
   }
 
   private String link(String text, Path page) {

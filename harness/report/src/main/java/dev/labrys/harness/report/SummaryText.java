@@ -120,7 +120,8 @@ public record SummaryText(Summary summary) {
       finding.details().forEach(detail -> text.append(Markdown.escape(detail)).append("\n\n"));
       if (finding.repeat().isPresent()) {
         text.append(
-            "To repeat its first run, before any shrinking, in a checkout of the same commit:\n\n");
+            "To repeat its first run, before any shrinking, with the same versions of Labrys and"
+                + " the system:\n\n");
         text.append(Markdown.code(finding.repeat().get()));
       }
     }

@@ -149,7 +149,15 @@ public final class CheckSystemCommand implements Callable<Integer> {
       case RunningDriver _ -> new ClusterCheck(terminal, drivers).perform(plan).code();
       case RealDriver real -> {
         int code = checkOutcomes(plan, real);
-        yield code == ExitCode.SUCCESS.code() ? verify(plan, ownWorkloads(plan)) : code;
+        if (code == ExitCode.SUCCESS.code()) {
+          code = verify(plan, ownWorkloads(plan));
+        }
+        if (code == ExitCode.SUCCESS.code()) {
+          showStep(
+              "this has checked only the setup; test the system with 'labrys run %s'"
+                  .formatted(system));
+        }
+        yield code;
       }
       case SimulationDriver simulation -> checkDeterminism(simulation);
     };

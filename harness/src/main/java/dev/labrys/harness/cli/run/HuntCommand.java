@@ -161,7 +161,8 @@ public final class HuntCommand implements Callable<Integer> {
 
   @Option(
       names = "--fail-fast",
-      description = "Stop at the first new violation, and then shrink it.")
+      description =
+          "Start no further run after the first new violation. A simulated one is then shrunk.")
   private boolean failFast;
 
   @Option(

@@ -56,9 +56,10 @@ import picocli.CommandLine.Parameters;
           + " Afterwards all nodes are healthy, but the new leader does not commit the command."
           + " The stall is then repeated with each possible fix. This takes a few minutes.",
       "",
-      "With a system or --set, stalls that system's leader instead, and reports whether it is"
-          + " affected. The exit code is 0 either way, unless its system file lists idle-periods"
-          + " under 'tolerates', or another violation occurs. See docs/background/sleep-stall.md."
+      "With --set, changes that configuration, and tries no fixes. With a system, stalls its leader"
+          + " instead. Both report whether it is affected. The exit code is 0 either way, unless"
+          + " its system file lists idle-periods under 'tolerates', or another violation occurs."
+          + " See docs/background/sleep-stall.md."
     },
     footer = {
       "  # Reproduce the stall and try each fix",
@@ -122,6 +123,9 @@ public final class SleepStallCommand implements Callable<Integer> {
     if (isDemonstration && length != null) {
       throw CommandFailure.usage("--stall requires a system");
     }
+    if (system == null) {
+      cluster = cluster.with(cluster.nodes(), Fix.LAB_SETTINGS.with(cluster.settings()));
+    }
     requirePrerequisites(cluster);
     Path summary = RunFolder.create(terminal.folder(out), "summary", Instant.now()).path();
     try (Closeable _ = terminal.stopOnInterrupt(() -> isInterrupted = true);
@@ -180,7 +184,7 @@ public final class SleepStallCommand implements Callable<Integer> {
 
   private void compareFixes(ClusterPlan cluster) throws IOException {
     terminal.say(StallText.STORY);
-    runEachCause(cluster.with(cluster.nodes(), Fix.LAB_SETTINGS), SleepStall.ORIGINAL_LENGTH);
+    runEachCause(cluster, SleepStall.ORIGINAL_LENGTH);
     StallRun original = stalls.getFirst();
     terminal.say("The first stall again, with each fix\n\n");
     terminal.say(StallText.FIX_HEADER + StallText.rowsWithoutFix(original));
@@ -198,6 +202,7 @@ public final class SleepStallCommand implements Callable<Integer> {
   }
 
   private void test(ClusterPlan cluster) throws IOException {
+    terminal.say("Testing %s\n\n".formatted(cluster.label(cluster.settings())));
     Duration twoTimeouts = cluster.electionTimeout().multipliedBy(2);
     runEachCause(
         cluster,
@@ -221,7 +226,9 @@ public final class SleepStallCommand implements Callable<Integer> {
         .forEach(run -> index.addFinding(StallText.title(run), run.folder().path()));
     try {
       writePage(summary.resolve(Listing.Kind.REPRO.page()), shown);
-      index.finish(shown.status(), List.of(shown.verdict(), shown.explanation()));
+      index.finish(
+          shown.status(),
+          Stream.concat(Stream.of(shown.verdict()), shown.explanation().lines()).toList());
     } catch (IOException e) {
       terminal.warn("labrys: the report could not be saved: %s%n".formatted(e));
     }
@@ -259,6 +266,8 @@ public final class SleepStallCommand implements Callable<Integer> {
         }
         stalls.add(run);
         terminal.say(StallText.of(run) + "\n");
+      } else if (cause == Cause.LATE_TIMERS) {
+        terminal.say(StallText.NO_LATE_TIMERS);
       }
     }
   }

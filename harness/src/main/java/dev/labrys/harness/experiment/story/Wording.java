@@ -221,8 +221,8 @@ record Wording(int nodes, boolean knowsRoles) {
       case UNANSWERED_REQUEST -> "This system declares that a running node answers every request.";
       case UNSTABLE_LEADERSHIP -> "A leader's heartbeats prevent new elections (Raft paper, §5.2).";
       case STUCK_REPLICA ->
-          "A leader retries until all followers have stored and applied all entries (Raft paper,"
-              + " §5.3).";
+          "All nodes come to store, commit and apply the leader's entries (Raft paper, §5.3 and"
+              + " §8).";
     };
   }
 

@@ -47,7 +47,7 @@ final class SleepStallCommandTest {
             "\nstalled: ",
             "none 1.4 s not committed",
             "follow-up command 1.4 s committed",
-            "no-op entry 1.4 s committed by",
+            "no-op entry 1.4 s committed within",
             "PreVote + CheckQuorum 1.4 s not committed",
             "election timeout 2..4 s 1.4 s committed, same leader",
             "election timeout 2..4 s 5.0 s not committed");

@@ -219,10 +219,11 @@ public final class Liveness {
               .map(text -> "; " + text)
               .orElse("");
       String evidence =
-          "%s; the bound is %s; %s (%s%s)"
+          "%s; the bound is %s%s; %s (%s%s)"
               .formatted(
                   problem,
                   Timed.seconds(boundNanos),
+                  describeStalls(debt.fromNanos, proof.toNanos()),
                   describeEnd(debt, window),
                   proof.detail().get(),
                   diagnosis);
@@ -233,6 +234,13 @@ public final class Liveness {
               new Violation(kind.property, kind.violation, List.of(), proof.toNanos(), evidence)
                   .since(debt.fromNanos)));
     }
+  }
+
+  private String describeStalls(long fromNanos, long toNanos) {
+    return stalls.wasOverloaded(fromNanos, toNanos)
+        ? ", and %s in which the host stalled were not counted"
+            .formatted(Timed.seconds(toNanos - fromNanos - stalls.calmNanos(fromNanos, toNanos)))
+        : "";
   }
 
   private static String describe(Debt debt, long toNanos, Window window) {
@@ -356,12 +364,13 @@ public final class Liveness {
     return new CheckResult.StatusOnly(
         CHECKER,
         Status.VALID,
-        "judged %s of %s, %s with a minority away; the bound is %s"
+        "judged %s of %s, %s with a minority away; the bound is %s%s"
             .formatted(
                 Timed.seconds(health.judgedNanos(_ -> true)),
                 Timed.seconds(events.loadEndNanos()),
                 degradedNanos == 0 ? "none of it" : Timed.seconds(degradedNanos) + " of it",
-                Timed.seconds(boundNanos)));
+                Timed.seconds(boundNanos),
+                describeStalls(0, events.loadEndNanos())));
   }
 
   private void undecide(Status status, String cause, String reason) {
