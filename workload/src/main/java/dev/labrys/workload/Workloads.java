@@ -67,7 +67,7 @@ public record Workloads(List<Workload> members) {
     for (String model : operations.models()) {
       if (!known.contains(model)) {
         throw new InvalidInputException(
-            "unknown entry '%s' under 'operations'; expected %s, a workload of the Java file, or one of: %s"
+            "unknown entry '%s' under 'operations'; expected %s, a workload of the file under 'java', or one of: %s"
                 .formatted(model, Operations.KEY_VALUE_NAME, String.join(", ", known)));
       }
     }

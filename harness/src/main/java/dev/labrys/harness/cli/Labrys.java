@@ -163,6 +163,11 @@ public final class Labrys {
           .name("blocked")
           .start(() -> exitAfterHang(terminal, folder, exitCode));
     });
+    StuckTestMonitor.start(problem -> {
+      exitCode.set(ExitCode.INCONCLUSIVE.code());
+      terminal.warn("labrys: %s%n".formatted(problem));
+      System.exit(exitCode.get());
+    });
     int code = run(terminal, arguments);
     terminal.onInterrupt(() -> {});
     boolean isFalsePass = hasHung.get() && code == ExitCode.SUCCESS.code();

@@ -58,6 +58,7 @@ public record Scope(
         .forEach((each, reason) -> scenarios.add(new Row(each.name(), each.description(), reason)));
     List<String> caveats = new ArrayList<>(cluster.waivers().describe());
     caveats.addAll(swarm.exclusions());
+    caveats.addAll(cluster.userCode().describeEmulations(cluster.operations()));
     List<Row> situations = new ArrayList<>();
     Optional<SimulatedSystem> simulated = drivers.of(cluster).simulated();
     if (simulated.isPresent()) {
@@ -93,7 +94,7 @@ public record Scope(
         ? Optional.empty()
         : TemplateCode.findBeside(file)
             .map(name ->
-                "%s still has the template's placeholder; if your system runs it, this tests the placeholder and not your Raft"
+                "%s still has every line of the template's placeholder; if your system runs it, this tests the placeholder and not your Raft"
                     .formatted(name));
   }
 

@@ -40,6 +40,9 @@ import java.util.stream.Stream;
 /// @param display converts the path of a saved run to the one that is shown
 public record Summarizer(
     Results results, Nights earlier, ResultsFolder folder, UnaryOperator<Path> display) {
+  /// A pass explains its inconclusive runs if at least a tenth of all runs have the same cause.
+  private static final int COMMON_CAUSE_DIVISOR = 10;
+
   /// Fewer runs than this have too much in common by chance.
   private static final int MIN_RUNS_TO_COMPARE = 5;
 
@@ -111,11 +114,7 @@ public record Summarizer(
           "the host was overloaded in %s; liveness was not judged while it stalled"
               .formatted(CheckResult.count(total.statistics().overloadedRuns(), "valid run")));
     }
-    for (Undecided runs : total.undecided()) {
-      runs.directory()
-          .flatMap(this::path)
-          .ifPresent(run -> notes.add("an inconclusive run (%s): %s".formatted(runs.cause(), run)));
-    }
+    notes.addAll(undecided(total, verdict));
     results
         .origin()
         .runs()
@@ -158,6 +157,20 @@ public record Summarizer(
     }
     results.tests().forEach(part -> addNotes(part, total.statistics().trends(), notes));
     return notes.stream().distinct().toList();
+  }
+
+  /// Explains the common reasons for inconclusive runs in a pass, and names the saved examples.
+  private List<String> undecided(Tally total, CampaignOutcome verdict) {
+    List<String> notes = new ArrayList<>();
+    for (Undecided runs : total.undecided()) {
+      if (verdict.passes() && runs.runs() * COMMON_CAUSE_DIVISOR >= total.runs()) {
+        notes.add(runs.describe());
+      }
+      runs.directory()
+          .flatMap(this::path)
+          .ifPresent(run -> notes.add("an inconclusive run (%s): %s".formatted(runs.cause(), run)));
+    }
+    return notes;
   }
 
   /// @param examples one trend for each subject, which precede all other notes

@@ -65,7 +65,7 @@ record SummaryTables(Results results) {
   private static Table coverage(Statistics statistics) {
     Coverage coverage = statistics.coverage();
     List<List<Cell>> rows = new ArrayList<>();
-    rows.add(row("operations", new Count(statistics.operations())));
+    rows.add(row("operations, including final reads", new Count(statistics.operations())));
     rows.add(row("failovers that were seen", new Count(coverage.leaderChanges())));
     rows.add(row("restarts", new Count(coverage.restarts())));
     rows.add(row("snapshots that nodes reported", new Count(coverage.snapshots())));

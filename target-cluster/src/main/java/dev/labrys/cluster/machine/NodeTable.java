@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /// The nodes of a [MachineCluster], and their addresses.
 final class NodeTable<N extends MachineNode> implements RunningNodes {
@@ -42,7 +43,8 @@ final class NodeTable<N extends MachineNode> implements RunningNodes {
     Address address = ports.get(port);
     if (address == null) {
       throw new IllegalArgumentException(
-          "%s has no port %s; its ports are %s".formatted(node, port, ports.keySet()));
+          "%s has no port %s; its ports are %s"
+              .formatted(node, port, new TreeSet<>(ports.keySet())));
     }
     return address;
   }

@@ -184,6 +184,6 @@ final class ContainerClusterTest {
         .hasMessageContaining("n9");
     assertThatThrownBy(() -> cluster.directAddress(KILLED, "admin"))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining(List.of("peer", "client").toString());
+        .hasMessageContaining(List.of("client", "peer").toString());
   }
 }

@@ -38,6 +38,16 @@ public record UserCode(List<JavaCode> sources) {
         clients.stream().findFirst(), hasOwnNodes ? objects(NodeFault.class) : List.of());
   }
 
+  /// Returns a caveat for each workload that runs by its emulation on a system that offers `offered`.
+  public List<String> describeEmulations(Operations offered) {
+    return workloads().stream()
+        .filter(each -> each.emulation().isPresent() && !offered.supports(each.model()))
+        .map(each ->
+            "the operations of %s are performed by your emulation, so a violation may be its fault"
+                .formatted(each.name()))
+        .toList();
+  }
+
   /// Returns whether the test has a part that can't be simulated.
   boolean needsRealNodes() {
     return !extensions(Deployment.PROCESSES).equals(Extensions.NONE);

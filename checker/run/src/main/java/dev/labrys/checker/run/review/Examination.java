@@ -11,6 +11,7 @@ import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Timed;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -80,9 +81,15 @@ public record Examination(RunRecord record, String model, Check check, SearchBud
     List<CheckResult> results = examine();
     boolean isValid = results.stream().allMatch(result -> result.status() == Status.VALID);
     // The check of coverage explains a run without successes.
-    if (!isValid
-        || operations().stream().noneMatch(Operation::isOk)
-        || controls().anyMatch(this::rejects)) {
+    if (!isValid || operations().stream().noneMatch(Operation::isOk)) {
+      return results;
+    }
+    if (!(check instanceof Linearizable) && !examine().equals(results)) {
+      return broken(
+          "has another result when it examines the same history again: it must keep no state");
+    }
+    List<Throwable> thrown = new ArrayList<>();
+    if (controls().anyMatch(control -> rejects(control, thrown))) {
       return results;
     }
     return List.of(
@@ -90,8 +97,12 @@ public record Examination(RunRecord record, String model, Check check, SearchBud
             model,
             Status.VACUOUS,
             "the check can't fail",
-            "the test may have checked nothing: the check of %s reports no violation even if the replies are replaced by wrong ones"
-                .formatted(model)));
+            "the test may have checked nothing: the check of %s reports no violation even if the replies are replaced by wrong ones; %s"
+                .formatted(
+                    model,
+                    thrown.stream().anyMatch(AssertionError.class::isInstance)
+                        ? "it must call review.report instead of throwing an AssertionError"
+                        : "either it ignores them, or the system's replies say too little")));
   }
 
   /// Returns the histories with nonsense, with distinct large numbers, with one negative number,
@@ -132,12 +143,14 @@ public record Examination(RunRecord record, String model, Check check, SearchBud
     };
   }
 
-  private boolean rejects(List<Operation> control) {
+  /// @param thrown receives what the check throws
+  private boolean rejects(List<Operation> control, List<Throwable> thrown) {
     Review review = new Review(record, model, control, budget, true);
     try {
       check.examine(review);
-    } catch (RuntimeException | AssertionError _) {
+    } catch (RuntimeException | AssertionError e) {
       // What it has reported until then counts.
+      thrown.add(e);
     }
     return review.isRejected();
   }

@@ -13,6 +13,7 @@ import dev.labrys.checker.run.RunScript;
 import dev.labrys.checker.run.Symptom;
 import dev.labrys.history.Value;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -76,6 +77,22 @@ final class ExaminationTest {
         .extracting(check -> examine(check, 1, 1))
         .allMatch(result -> result.status() == Status.VACUOUS)
         .allMatch(result -> result.reason().startsWith("the test may have checked nothing"));
+  }
+
+  @Test
+  void checkThatKeepsStateIsBlamed() {
+    Set<Value> seen = new HashSet<>();
+    CheckResult result =
+        examine(
+            review ->
+                review.successes("read").stream()
+                    .filter(read -> !seen.add(read.output()))
+                    .forEach(read -> review.report(SMALL, new Clue(read, "repeated a value"))),
+            1,
+            2);
+
+    assertThat(result.isAnomaly()).isTrue();
+    assertThat(result.reason()).contains("the test is at fault", "must keep no state");
   }
 
   @Test
