@@ -48,7 +48,7 @@ final class DocumentationTest {
 
   private void check(Path document) throws IOException {
     Path directory = Files.createTempDirectory(temporary, "document");
-    List<String> linked = List.of("docs", "histories", "systems");
+    List<String> linked = List.of("docs", "examples", "histories", "systems");
     for (String name : linked) {
       Files.createSymbolicLink(directory.resolve(name), ROOT.resolve(name));
     }
