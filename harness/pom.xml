@@ -150,7 +150,7 @@
       <properties>
         <!-- These hunts are long enough for the optimizing compiler, with the launcher's options. -->
         <test.jvm>
-          -XX:+UseSerialGC -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=6 -XX:TypeProfileLevel=0
+          -XX:+UseSerialGC -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=6
           -XX:Tier4InvocationThreshold=60000 -XX:Tier4MinInvocationThreshold=20000
           -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000
         </test.jvm>

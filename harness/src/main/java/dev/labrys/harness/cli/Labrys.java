@@ -54,6 +54,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -100,6 +101,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
     })
 public final class Labrys {
   private static final Duration EXIT_GRACE = Duration.ofSeconds(2);
+
+  /// The commands that describe all others.
+  private static final Set<String> DESCRIBE_ALL = Set.of("completion", "manual");
 
   /// The names that other tools have for our options.
   private static final Map<String, String> SYNONYMS =
@@ -190,7 +194,7 @@ public final class Labrys {
   /// Runs one command and returns its exit code.
   public static int run(Terminal terminal, String... arguments) {
     Labrys labrys = new Labrys(terminal);
-    CommandLine commandLine = labrys.commandLine();
+    CommandLine commandLine = labrys.commandLine(arguments.length == 0 ? "" : arguments[0]);
     try (labrys.drivers) {
       return commandLine.execute(arguments);
     } catch (StackOverflowError | OutOfMemoryError e) {
@@ -201,42 +205,22 @@ public final class Labrys {
   }
 
   CommandLine commandLine() {
+    return commandLine("");
+  }
+
+  /// Returns the parser. If `first` names a command, it has only that one, because each takes tens
+  /// of milliseconds to set up.
+  private CommandLine commandLine(String first) {
     CommandLine commandLine = new CommandLine(this);
-    commandLine.addSubcommand(new RunCommand(terminal, drivers));
-    commandLine.addSubcommand(new ReplayCommand(terminal, drivers));
-    commandLine.addSubcommand(new HuntCommand(terminal, drivers));
-    commandLine.addSubcommand(new OpenCommand(terminal));
-    commandLine.addSubcommand(new MergeCommand(terminal));
-    commandLine.addSubcommand(new KeepCommand(terminal, drivers));
-    commandLine.addSubcommand(new LabCommand(terminal));
-    commandLine.addSubcommand(new ShrinkCommand(terminal, drivers));
-    commandLine.addSubcommand(
-        new CommandLine(new SuiteCommand())
-            .addSubcommand(new SuiteInitCommand(terminal))
-            .addSubcommand(new SuiteRunCommand(terminal, drivers))
-            .addSubcommand(new SuiteWhyCommand(terminal))
-            .addSubcommand(new SuiteAcceptCommand(terminal)));
-    commandLine.addSubcommand(new CheckCommand(terminal));
-    commandLine.addSubcommand(new ConvertCommand(terminal));
-
-    commandLine.addSubcommand(
-        new CommandLine(new ReproCommand())
-            .addSubcommand(new SleepStallCommand(terminal, drivers)));
-
-    commandLine.addSubcommand(new ToxiproxyCommand(terminal));
-    commandLine.addSubcommand(
-        new CommandLine(new SystemsCommand(terminal, drivers))
-            .addSubcommand(new NewSystemCommand(terminal))
-            .addSubcommand(new CheckSystemCommand(terminal, drivers)));
-
-    commandLine.addSubcommand(new DoctorCommand(terminal));
-    commandLine.addSubcommand(new CleanCommand(terminal, drivers));
-    commandLine.addSubcommand(new CompletionCommand(terminal));
-    commandLine.addSubcommand(new ManualCommand(terminal));
+    Map<String, Supplier<Object>> commands = commands();
+    if (commands.containsKey(first) && !DESCRIBE_ALL.contains(first)) {
+      commands.keySet().retainAll(Set.of(first));
+    }
+    commands.forEach((name, command) -> commandLine.addSubcommand(name, command.get()));
     Stream.of("run", "replay", "hunt")
-        .forEach(name ->
-            Objects.requireNonNull(commandLine.getSubcommands().get(name))
-                .addMixin("verbose", new VerboseOption(terminal)));
+        .map(commandLine.getSubcommands()::get)
+        .filter(Objects::nonNull)
+        .forEach(command -> command.addMixin("verbose", new VerboseOption(terminal)));
     commandLine.getCommandSpec().versionProvider(() -> new String[] {versionLine()});
     commandLine.setUsageHelpWidth(helpWidth());
     commandLine
@@ -250,6 +234,45 @@ public final class Labrys {
     commandLine.setExecutionStrategy(this::execute);
     configure(commandLine);
     return commandLine;
+  }
+
+  private Map<String, Supplier<Object>> commands() {
+    Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
+    commands.put("run", () -> new RunCommand(terminal, drivers));
+    commands.put("replay", () -> new ReplayCommand(terminal, drivers));
+    commands.put("hunt", () -> new HuntCommand(terminal, drivers));
+    commands.put("open", () -> new OpenCommand(terminal));
+    commands.put("merge", () -> new MergeCommand(terminal));
+    commands.put("keep", () -> new KeepCommand(terminal, drivers));
+    commands.put("lab", () -> new LabCommand(terminal));
+    commands.put("shrink", () -> new ShrinkCommand(terminal, drivers));
+    commands.put(
+        "suite",
+        () ->
+            new CommandLine(new SuiteCommand())
+                .addSubcommand(new SuiteInitCommand(terminal))
+                .addSubcommand(new SuiteRunCommand(terminal, drivers))
+                .addSubcommand(new SuiteWhyCommand(terminal))
+                .addSubcommand(new SuiteAcceptCommand(terminal)));
+    commands.put("check", () -> new CheckCommand(terminal));
+    commands.put("convert", () -> new ConvertCommand(terminal));
+    commands.put(
+        "repro",
+        () ->
+            new CommandLine(new ReproCommand())
+                .addSubcommand(new SleepStallCommand(terminal, drivers)));
+    commands.put("toxiproxy", () -> new ToxiproxyCommand(terminal));
+    commands.put(
+        "systems",
+        () ->
+            new CommandLine(new SystemsCommand(terminal, drivers))
+                .addSubcommand(new NewSystemCommand(terminal))
+                .addSubcommand(new CheckSystemCommand(terminal, drivers)));
+    commands.put("doctor", () -> new DoctorCommand(terminal));
+    commands.put("clean", () -> new CleanCommand(terminal, drivers));
+    commands.put("completion", () -> new CompletionCommand(terminal));
+    commands.put("manual", () -> new ManualCommand(terminal));
+    return commands;
   }
 
   /// Sets the argument parsers and the help sections that `command` and its subcommands share.

@@ -308,8 +308,21 @@ final class LauncherTest {
 
     assertThat(ending.code()).isEqualTo(3);
     assertThat(ending.out())
-        .startsWith(jdk + " ran: -XX:AOTCache=")
+        .startsWith(jdk + " ran: ")
         .endsWith("/harness/target/labrys.jar check a file  *\n");
+  }
+
+  @Test
+  void trainsItsCacheOnlyOnceAndNotAfterABuild() throws Exception {
+    jdk("usr/lib/jvm/jdk", "25");
+
+    assertThat(run(Map.of(), "models").out()).doesNotContain("AOTCache");
+    assertThat(run(Map.of(), "models"))
+        .satisfies(second -> assertThat(second.err()).contains("optimizing the startup"))
+        .satisfies(second -> assertThat(second.out()).contains("-XX:AOTCache="));
+    assertThat(run(Map.of(), "models"))
+        .satisfies(third -> assertThat(third.err()).isEmpty())
+        .satisfies(third -> assertThat(third.out()).contains("-XX:AOTCache="));
   }
 
   @Test
@@ -330,13 +343,15 @@ final class LauncherTest {
     script(
         jdk.resolve("bin/java"), JAVA.replace("echo cache >\"${argument#*=}\"; exit 0", "exit 1"));
 
+    run(Map.of(), "--version");
+
     assertThat(run(Map.of(), "models"))
         .satisfies(ending -> assertThat(ending.code()).isZero())
         .satisfies(ending ->
             assertThat(ending.out())
+                .doesNotContain("AOTCache")
                 .contains(
-                    " ran: -Dlabrys.command=%1$s/labrys -Dlabrys.home=%1$s -jar "
-                        .formatted(checkout)));
+                    " -Dlabrys.command=%1$s/labrys -Dlabrys.home=%1$s -jar ".formatted(checkout)));
   }
 
   private record Ending(int code, String out, String err) {}
