@@ -4,16 +4,17 @@ maven:
   - com.alipay.sofa:jraft-core:{version}
   - org.slf4j:slf4j-simple:1.7.36
 build:
-  - "{java-home}/bin/javac"
-  - -J-XX:TieredStopAtLevel=1
-  - -g
-  - -d
-  - "{build}"
-  - -cp
+  - sh
+  - "{here}/../_build/java-library/build.sh"
+  - "{java-home}"
+  - "{here}"
   - "{classpath}:{labrys-sdk-jar}"
-  - "{here}/FileLog.java"
-  - "{here}/JraftNode.java"
-  - "{here}/ObservedNode.java"
+  - "{version}"
+  - jraft-core
+  - com/alipay/sofa/jraft/Node.java
+  - "false"
+  - "{patches}"
+  - "{sources}"
 driver: jvm
 start:
   - "{java-home}/bin/java"
@@ -33,7 +34,7 @@ start:
   - "-Dinit-delay={init-delay}"
   - "-Dreport-votes={report-votes}"
   - -cp
-  - "{classpath}:{build}:{labrys-sdk-jar}"
+  - "{build}/classes:{classpath}:{labrys-sdk-jar}"
   - JraftNode
   - "{peer-host}"
   - "{peer-port}"

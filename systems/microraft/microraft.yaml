@@ -22,6 +22,8 @@ build:
   - microraft
   - io/microraft/RaftNode.java
   - "{coverage}"
+  - "{patches}"
+  - "{sources}"
 driver: adapter
 simulate:
   - "{java-home}/bin/java"

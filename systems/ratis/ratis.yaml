@@ -7,14 +7,17 @@ maven:
   - org.apache.ratis:ratis-metrics-default:{version}
   - org.slf4j:slf4j-simple:2.0.18
 build:
-  - "{java-home}/bin/javac"
-  - -J-XX:TieredStopAtLevel=1
-  - -g
-  - -d
-  - "{build}"
-  - -cp
+  - sh
+  - "{here}/../_build/java-library/build.sh"
+  - "{java-home}"
+  - "{here}"
   - "{classpath}:{labrys-sdk-jar}"
-  - "{here}/RatisNode.java"
+  - "{version}"
+  - ratis-server
+  - org/apache/ratis/server/impl/RaftServerImpl.java
+  - "false"
+  - "{patches}"
+  - "{sources}"
 driver: jvm
 start:
   - "{java-home}/bin/java"
@@ -31,7 +34,7 @@ start:
   - "-Draft.server.log.appender.snapshot.chunk.size.max={snapshot-chunk}"
   - "-Draft.server.log.log-metadata.enabled={log-commit-index}"
   - -cp
-  - "{classpath}:{build}:{labrys-sdk-jar}"
+  - "{build}/classes:{classpath}:{labrys-sdk-jar}"
   - RatisNode
   - "{id}"
   - "{peer-host}"

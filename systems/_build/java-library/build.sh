@@ -2,13 +2,15 @@
 # Compiles an adapter in the current directory. If LIBRARY is a working tree, this also compiles its
 # MODULE, which must have the source file MARKER.
 #
-#   build.sh JAVA_HOME ADAPTER CLASSPATH LIBRARY MODULE MARKER [COVERAGE]
+#   build.sh JAVA_HOME ADAPTER CLASSPATH LIBRARY MODULE MARKER [COVERAGE [PATCHES SOURCE_JARS]]
 #
+# With PATCHES, it also compiles the classes that the fixes of known bugs change.
 # The adapter runs with the argument file ./options and the class path classes:modules:jars/*:CLASSPATH.
 # For coverage, CLASSPATH must begin with the release and include JaCoCo's agent. It may also
 # include the sources of the release.
 set -eu
 bin=$1/bin adapter=$2 classpath=$3 library=$4 module=$5 marker=$6 coverage=${7:-}
+patches=${8:-} source_jars=${9:-}
 
 fail() {
   echo "library=$library: $1" >&2
@@ -52,6 +54,15 @@ prepare_coverage() {
   fi
 }
 
+# Patches the sources in the directory $1, and copies the files that have changed to ./patched.
+apply_patches() {
+  sh "$(dirname "$0")/../patches/apply.sh" "$1" "$patches"
+  mkdir patched
+  sed -n 's|^+++ b/||p' "$patches"/*/*.patch | sort -u | while read -r file; do
+    [ ! -f "library/$file" ] || cmp -s "$1/$file" "library/$file" || (cd library && tar -c -f - "$file") | tar -x -f - -C patched
+  done
+}
+
 mkdir classes modules jars
 touch options
 if [ -d "$library" ]; then
@@ -60,6 +71,16 @@ if [ -d "$library" ]; then
   copy_built_files
   compile "$library/$module/src/main/java" -source 17 ||
     fail "$module does not compile. If it needs newer modules, build them; put new dependencies in $module/build/dependencies"
+  [ -z "$patches" ] || apply_patches "$library/$module/src/main/java"
+elif [ -n "$patches" ]; then
+  mkdir release
+  printf '%s\n' "$source_jars" | tr : '\n' | while read -r jar; do (cd release && "$bin/jar" xf "$jar"); done
+  LIBRARY_SERIES=$(echo "$library" | cut -d . -f 1,2)
+  export LIBRARY_SERIES
+  apply_patches release
 fi
+# Like the releases, these classes must not link string concatenations at run time.
+[ ! -d patched ] || [ -z "$(ls patched)" ] || compile patched -XDstringConcat=inline ||
+  fail "the patches for known bugs don't compile with this version"
 compile "$adapter" || fail "the adapter does not compile with this version of the library"
 [ "$coverage" != true ] || prepare_coverage

@@ -6,4 +6,4 @@ upstream:
   status: no-report-found
   searched: 2026-12-31
 symptoms:
-  - {finding: election-safety, faults: [retire]}
+  - {finding: election-safety, faults: [retire], within: 1s}

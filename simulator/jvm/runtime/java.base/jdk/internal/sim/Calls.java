@@ -3,6 +3,7 @@ package jdk.internal.sim;
 import dev.labrys.simulator.os.Clock;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /// The entry points of rewritten code. The JVM calls them while it boots.
 public final class Calls {
@@ -60,6 +61,22 @@ public final class Calls {
     if (--fuel < 0 && isSimulated()) {
       current.spin();
     }
+  }
+
+  /// Replaces the method of the SDK's class `Bugs`, which can't reach the host.
+  public static boolean isFixed(String bug) {
+    return Machine.current().hardware.isFixed(bug);
+  }
+
+  /// Like [#isFixed]. It evaluates the condition without changing the schedule.
+  public static boolean probe(String bug, BooleanSupplier isFaulty) {
+    boolean wasLogging = current.isLogging;
+    int fuelBefore = fuel;
+    setLogging(true);
+    boolean holds = isFaulty.getAsBoolean();
+    setLogging(wasLogging);
+    fuel = fuelBefore;
+    return Machine.current().hardware.probe(bug, holds);
   }
 
   public static void enter(Object lock) {

@@ -13,6 +13,12 @@ public interface Hardware {
   /// Reports the message of an exception that was thrown only because a call is not simulated.
   void refused(String message);
 
+  /// Returns whether the fix of a known bug is switched on.
+  boolean isFixed(String bug);
+
+  /// Reports the faulty condition of a known bug, and returns whether its fix must act.
+  boolean probe(String bug, boolean isFaulty);
+
   void exit(int code);
 
   void deadlock(String description);

@@ -1,6 +1,5 @@
 package dev.labrys.simulator;
 
-import java.nio.charset.StandardCharsets;
 import static dev.labrys.simulator.ScriptedSystem.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,7 @@ import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;

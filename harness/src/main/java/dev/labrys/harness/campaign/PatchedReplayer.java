@@ -32,7 +32,7 @@ final class PatchedReplayer implements Triage.Replayer {
   @Override
   public Optional<Triage.ProbedRun> replay(Experiment experiment, Fixes fixes) {
     ClusterPlan cluster = experiment.cluster();
-    if (!cluster.tested().isPatchable()) {
+    if (!cluster.tested().reportsProbes(cluster.deployment())) {
       return Optional.empty();
     }
     ClusterPlan patched =

@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// An expendable JVM that performs runs with the adapter loaded as a shared library, which saves
-/// two context switches in each step. One thread uses it.
+/// An expendable JVM that performs runs with the adapter loaded into it, which saves two context
+/// switches in each step. One thread uses it.
 ///
 /// It may decline any run. The caller then performs that run with the adapter in a child process,
 /// where a hang or an abort is diagnosed.
@@ -57,7 +57,7 @@ public final class Worker implements AutoCloseable {
   private final Drivers drivers;
   private final Consumer<String> warnings;
   private @Nullable LineProcess process;
-  private Optional<Map<String, String>> environment = Optional.empty();
+  private Optional<SimulatedSystem.Loading> loading = Optional.empty();
   private int offeredRuns;
   private long completedRuns;
   private int failures;
@@ -73,7 +73,7 @@ public final class Worker implements AutoCloseable {
   /// @param probes the bugs whose faulty conditions have occurred
   public record Reply(Tally tally, List<String> warnings, Set<String> probes) {}
 
-  /// @param warnings receives the reason if an adapter has a shared library that can't be used
+  /// @param warnings receives the reason if an adapter that should load does not
   Worker(Drivers drivers, Consumer<String> warnings) {
     this.drivers = drivers;
     this.warnings = warnings;
@@ -82,7 +82,7 @@ public final class Worker implements AutoCloseable {
   /// Performs a run, or declines it.
   public Optional<Reply> perform(RunId run, Experiment experiment) {
     try {
-      if (process == null || !environmentOf(experiment).equals(environment)) {
+      if (process == null || !loadingOf(experiment).equals(loading)) {
         return Optional.empty();
       }
       Reply reply = call(process, run, experiment, TIMEOUT);
@@ -109,10 +109,10 @@ public final class Worker implements AutoCloseable {
       return;
     }
     try {
-      environment = environmentOf(experiment);
-      isDisabled = environment.isEmpty();
-      if (environment.isPresent()) {
-        process = new LineProcess(command(), environment.get());
+      loading = loadingOf(experiment);
+      isDisabled = loading.isEmpty();
+      if (loading.isPresent()) {
+        process = new LineProcess(command(loading.get()), loading.get().environment());
         if (!call(process, run, experiment, FIRST_TIMEOUT).tally().equals(expected)) {
           throw new IOException("its result differs from that of the adapter's program");
         }
@@ -123,13 +123,15 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /// Returns a command with the launcher's tuning of the JIT compilers.
-  private static List<String> command() {
+  /// Returns a command with the launcher's class cache, and its tuning of the JIT compilers.
+  private static List<String> command(SimulatedSystem.Loading loading) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(option -> option.matches("-XX:(\\w+=\\d+|\\+UseTransparentHugePages)"))
+        .filter(option ->
+            option.matches("-XX:(\\w+=\\d+|\\+UseTransparentHugePages|AOTCache=.*)|-Xlog:.*"))
         .forEach(command::add);
+    loading.properties().forEach((name, value) -> command.add("-D" + name + "=" + value));
     command.addAll(ARGUMENTS);
     return command;
   }
@@ -137,12 +139,12 @@ public final class Worker implements AutoCloseable {
   private void disable(String reason) {
     isDisabled = true;
     warnings.accept(
-        "runs are slower, because the adapter's shared library can't be used: " + reason);
+        "runs are slower, because the adapter can't be loaded into a worker: " + reason);
   }
 
-  private Optional<Map<String, String>> environmentOf(Experiment experiment) throws IOException {
+  private Optional<SimulatedSystem.Loading> loadingOf(Experiment experiment) throws IOException {
     Optional<SimulatedSystem> system = drivers.of(experiment.cluster()).simulated();
-    return system.isPresent() ? system.get().sharedLibraryEnvironment() : Optional.empty();
+    return system.isPresent() ? system.get().loading() : Optional.empty();
   }
 
   private Reply call(LineProcess worker, RunId run, Experiment experiment, Duration timeout)

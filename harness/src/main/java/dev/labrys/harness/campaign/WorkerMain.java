@@ -13,6 +13,8 @@ import dev.labrys.history.record.node.Observer;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.protocol.LineProcess;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -28,9 +30,17 @@ final class WorkerMain implements Observer {
   private @Nullable RunExecutor executor;
 
   void main() throws IOException {
-    LineProcess.serve(line ->
-        JsonFiles.line(perform(JsonFiles.parse(Worker.SOURCE, line, Worker.Request.class)))
-            .strip());
+    // Only the child's log is kept. That of a loaded Java adapter would just cost time.
+    PrintStream errors = System.err;
+    System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+    System.setErr(System.out);
+    try {
+      LineProcess.serve(line ->
+          JsonFiles.line(perform(JsonFiles.parse(Worker.SOURCE, line, Worker.Request.class)))
+              .strip());
+    } finally {
+      System.setErr(errors);
+    }
   }
 
   private Worker.Reply perform(Worker.Request request) throws IOException {

@@ -101,7 +101,7 @@ public record Scope(
   /// Names each patch that does not apply to the library under test.
   public static List<String> describeRejectedPatches(ClusterPlan cluster, Drivers drivers)
       throws IOException {
-    if (!cluster.tested().isPatchable()) {
+    if (!cluster.tested().reportsProbes(cluster.deployment())) {
       return List.of();
     }
     return drivers.of(cluster).simulated().orElseThrow().rejectedPatches().stream()

@@ -72,6 +72,17 @@ final class WorkerTest {
   }
 
   @Test
+  void loadsJavaAdapterButDeclinesRunWithOtherProperties() throws IOException {
+    Experiment first = run("microraft", 1);
+    calibrate(first, inChild(first));
+    Experiment second = run("microraft", 2);
+
+    assertThat(warnings).isEmpty();
+    assertThat(worker.perform(RUN, second).map(Worker.Reply::tally)).contains(inChild(second));
+    assertThat(worker.perform(RUN, run("microraft", 2, "log-level=debug"))).isEmpty();
+  }
+
+  @Test
   void isNotUsedIfItsFirstResultDiffers() throws IOException {
     calibrate(run("etcd-raft", 1), inChild(run("etcd-raft", 2)));
 

@@ -10,6 +10,7 @@ import dev.labrys.harness.experiment.spec.BugSymptom;
 import dev.labrys.harness.systemfile.BugFolder;
 import dev.labrys.harness.systemfile.Systems;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -142,7 +143,10 @@ final class TrackRecordReferenceTest {
             assertThat(Path.of("..").resolve(folder.path()).resolve("probe.patch"))
                 .content()
                 .contains('"' + folder.name() + '"');
-            assertThat(Path.of("..").resolve(folder.path()).resolve("expected.txt")).exists();
+            // The standalone tests of a Java library run only together, on the release.
+            Path path = Path.of("..").resolve(folder.path());
+            boolean isJava = Files.readString(path.resolve("fix.patch")).contains(".java b/");
+            assertThat(path.resolve(isJava ? "regression.json" : "expected.txt")).exists();
           }
         });
   }

@@ -36,9 +36,13 @@ public final class ProtocolServer {
   /// @param features the optional parts of the protocol that the nodes implement
   public static void serve(Supplier<? extends Node> factory, Set<Feature> features)
       throws IOException {
+    NodeHost nodes = new NodeHost(factory);
+    if (NodeHost.IN_PROCESS.get() != null) {
+      NodeHost.IN_PROCESS.get().accept(nodes, features);
+      return;
+    }
     try (FileChannel inputPipe = open(NodeHost.INPUT_VARIABLE, StandardOpenOption.READ);
         FileChannel outputPipe = open(NodeHost.OUTPUT_VARIABLE, StandardOpenOption.WRITE)) {
-      NodeHost nodes = new NodeHost(factory);
       LineReader in = new LineReader(inputPipe, MAX_LINE_BYTES);
       LineWriter out = new LineWriter(outputPipe);
       Consumer<Output> outputs = output -> OutputCodec.write(output, out).endLine();

@@ -32,12 +32,16 @@ public interface SimulatedSystem {
   /// @throws IOException if the adapter can't be built or started
   Nodes open() throws IOException;
 
-  /// Returns the environment variables of the adapter, if it is also built as a shared library.
+  /// Returns what a JVM needs to load the adapter; empty if it can only run as a child process.
   ///
   /// @throws IOException if the adapter can't be built
-  default Optional<Map<String, String>> sharedLibraryEnvironment() throws IOException {
+  default Optional<Loading> loading() throws IOException {
     return Optional.empty();
   }
+
+  /// The environment variables and system properties with which a JVM must start to load an
+  /// adapter.
+  record Loading(Map<String, String> environment, Map<String, String> properties) {}
 
   /// Stops the processes that are kept between runs, if any, so that the next run starts a new one.
   ///

@@ -29,6 +29,7 @@ public record Boot(
   private static final String PROPERTY = "property.";
   private static final String VARIABLE = "variable.";
   private static final String POWER_LOSS = "power-loss";
+  private static final String ORIGIN = "origin";
 
   public static Boot fromSettings(Map<String, String> settings) {
     return new Boot(
@@ -36,6 +37,11 @@ public record Boot(
         select(settings, PROPERTY),
         select(settings, VARIABLE),
         Optional.ofNullable(settings.get(POWER_LOSS)).map(Durability::valueOf));
+  }
+
+  /// Returns the time on the node's clock from which the host counts.
+  public static long originNanos(Map<String, String> settings) {
+    return Long.parseLong(settings.getOrDefault(ORIGIN, "0"));
   }
 
   private static SortedMap<String, String> select(Map<String, String> settings, String prefix) {
@@ -48,12 +54,13 @@ public record Boot(
     return selected;
   }
 
-  Map<String, String> toSettings() {
+  Map<String, String> toSettings(long originNanos) {
     Map<String, String> settings = new TreeMap<>();
     arguments.forEach(word -> settings.put(ARGUMENT + "%05d".formatted(settings.size()), word));
     properties.forEach((name, value) -> settings.put(PROPERTY + name, value));
     environment.forEach((name, value) -> settings.put(VARIABLE + name, value));
     powerLoss.ifPresent(model -> settings.put(POWER_LOSS, model.name()));
+    settings.put(ORIGIN, Long.toString(originNanos));
     return settings;
   }
 }

@@ -81,7 +81,7 @@ public final class ServerNodes implements Nodes {
     while (!server.inputs.isEmpty()) {
       host.step(
           node,
-          nowNanos - origins.computeIfAbsent(node, _ -> nowNanos),
+          nowNanos - Objects.requireNonNull(origins.get(node)),
           server.inputs.remove(),
           server::translate);
     }
@@ -177,7 +177,9 @@ public final class ServerNodes implements Nodes {
     private void start(Input.Start start) {
       try {
         Boot boot = program.boot(node, members, powerless.remove(node));
-        inputs.add(new Input.Start(node, start.seed(), members, boot.toSettings(), start.files()));
+        Map<String, String> settings =
+            boot.toSettings(origins.computeIfAbsent(node, _ -> nowNanos));
+        inputs.add(new Input.Start(node, start.seed(), members, settings, start.files()));
         outputs.accept(new Output.SetTimer(POLL_TIMER, POLL_INTERVAL_NANOS));
       } catch (IOException e) {
         throw new AdapterException(String.valueOf(e.getMessage()));

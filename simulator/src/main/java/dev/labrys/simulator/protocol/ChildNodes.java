@@ -39,6 +39,7 @@ final class ChildNodes implements Nodes {
   private static final Duration REPEATED_HANG_TIMEOUT = Duration.ofSeconds(1);
 
   private final ChildPool pool;
+  private final Runnable onClose;
 
   /// The steps of the running nodes since they started, in order.
   private final List<Step> journal = new ArrayList<>();
@@ -60,7 +61,8 @@ final class ChildNodes implements Nodes {
 
   private record Step(int node, long nowNanos, Input input, Child.Done ending) {}
 
-  ChildNodes(ChildPool pool, Child child) {
+  ChildNodes(ChildPool pool, Child child, Runnable onClose) {
+    this.onClose = onClose;
     this.pool = pool;
     this.child = child;
   }
@@ -214,5 +216,6 @@ final class ChildNodes implements Nodes {
     } else {
       child.close();
     }
+    onClose.run();
   }
 }

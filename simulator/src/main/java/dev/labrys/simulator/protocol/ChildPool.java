@@ -3,6 +3,7 @@ package dev.labrys.simulator.protocol;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.simulator.api.Nodes;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,9 @@ public final class ChildPool implements Adapter {
   /// An idle child costs memory and processor time, which add up in a JVM that tests many programs.
   private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
+  /// The longest wait for a busy child, so that a run that hangs does not hold up the others.
+  private static final Duration TURN_TIMEOUT = Duration.ofSeconds(30);
+
   private final List<String> command;
   private final Map<String, String> environment;
   private final Duration stepTimeout;
@@ -34,6 +39,7 @@ public final class ChildPool implements Adapter {
   private final AtomicLong releases = new AtomicLong();
   private final Deque<Child> idle = new ConcurrentLinkedDeque<>();
   private final Map<Long, Child.Exhausted> hangs = new ConcurrentHashMap<>();
+  private Optional<Semaphore> turns = Optional.empty();
   private @Nullable Set<Feature> features;
 
   /// @param environment variables to add to those of this process
@@ -63,6 +69,13 @@ public final class ChildPool implements Adapter {
     this.afterIdleTimeout = afterIdleTimeout;
   }
 
+  /// Makes further runs wait while `children` are busy, and returns this pool, which must not have
+  /// been used yet. That suits a child that needs many seconds to warm up.
+  public ChildPool limitedTo(int children) {
+    turns = Optional.of(new Semaphore(children, true));
+    return this;
+  }
+
   /// Returns the features that the adapter declares. The first call starts a child.
   @Override
   public synchronized Set<Feature> features() throws IOException {
@@ -76,7 +89,26 @@ public final class ChildPool implements Adapter {
 
   @Override
   public Nodes open() throws IOException {
-    return new ChildNodes(this, acquire());
+    Runnable endTurn = awaitTurn();
+    try {
+      return new ChildNodes(this, acquire(), endTurn);
+    } catch (IOException | RuntimeException e) {
+      endTurn.run();
+      throw e;
+    }
+  }
+
+  /// Returns the action that ends the turn.
+  private Runnable awaitTurn() throws InterruptedIOException {
+    try {
+      return turns.isPresent()
+              && turns.get().tryAcquire(TURN_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+          ? turns.get()::release
+          : () -> {};
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    }
   }
 
   /// Remembers a confirmed hang by the fingerprint of the steps that have led to it.

@@ -213,10 +213,10 @@ public final class HuntCommand implements Callable<Integer> {
     budget.validate();
     ClusterPlan plan = cluster.plan(terminal, system, SystemUnderTest::fastestDeployment);
     List<KnownFinding> known = knownOptions.read(terminal);
-    if (!plan.tested().isPatchable()
+    if (!plan.tested().reportsProbes(plan.deployment())
         && known.stream().anyMatch(entry -> entry.finding().equals(KnownFindings.REPORTED))) {
       terminal.warn(
-          "labrys: 'reported' has no effect: without patches for %s, no finding's cause can be proven%n"
+          "labrys: 'reported' has no effect: without a simulation of the patched %s, no finding's cause can be proven%n"
               .formatted(plan.system()));
     }
     new CampaignScreen(terminal).showExpired(known);

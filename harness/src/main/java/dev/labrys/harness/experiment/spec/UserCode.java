@@ -38,7 +38,8 @@ public record UserCode(List<JavaCode> sources) {
         clients.stream().findFirst(), hasOwnNodes ? objects(NodeFault.class) : List.of());
   }
 
-  /// Returns a caveat for each workload that runs by its emulation on a system that offers `offered`.
+  /// Returns a caveat for each workload that runs by its emulation on a system that offers
+  /// `offered`.
   public List<String> describeEmulations(Operations offered) {
     return workloads().stream()
         .filter(each -> each.emulation().isPresent() && !offered.supports(each.model()))

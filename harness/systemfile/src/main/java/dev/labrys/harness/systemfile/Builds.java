@@ -43,6 +43,9 @@ final class Builds implements AutoCloseable {
   /// The name of [Placeholder#PATCHES].
   static final String PATCHES = "patches";
 
+  /// The name of [Placeholder#SOURCES].
+  static final String SOURCES = "sources";
+
   private final Memo<Key, Map<String, List<String>>> results = new Memo<>();
   private final Memo<List<Path>, ClassLoader> loaders = new Memo<>();
   private final Memo<List<String>, Path> installations = new Memo<>();
@@ -88,7 +91,7 @@ final class Builds implements AutoCloseable {
                 || name.equals(Library.SETTING)
                 || name.equals(SimulatedSystem.COVERAGE_SETTING));
     // One build has all fixes, which are switched at run time.
-    boolean isPatched = system.isPatchable() && settings.has(Fixes.SETTING);
+    boolean isPatched = system.fixesForNodes(settings).isPresent();
     Map<String, List<String>> all =
         new HashMap<>(
             results.get(
@@ -96,6 +99,14 @@ final class Builds implements AutoCloseable {
                 () -> build(system, Template.values(used), isPatched)));
     settings.values().forEach((name, value) -> all.put(name, withFolders(value, all)));
     return all;
+  }
+
+  /// Returns the known bugs whose patches did not apply to the library.
+  List<String> rejectedPatches(Recipe system, Settings settings) throws IOException {
+    return system.fixesForNodes(settings).isPresent()
+        ? Files.readAllLines(
+            Path.of(Template.fillText("{build}/rejected-patches.txt", get(system, settings))))
+        : List.of();
   }
 
   private static List<String> withFolders(String setting, Map<String, List<String>> values) {
@@ -180,6 +191,11 @@ final class Builds implements AutoCloseable {
     if (isPatched) {
       Path bugs = ReadyMadeSystems.bugFolderOf(system.base().orElse(system.file()));
       values.put(PATCHES, List.of(bundled(cache).resolve(bugs).toString()));
+      if (system.preparation().uses(SOURCES)) {
+        MavenLibraries libraries =
+            new MavenLibraries(system.preparation().coordinates(values), cache.root());
+        values.put(SOURCES, List.of(libraries.sourcePath()));
+      }
     }
     String id = List.of(system.file(), new TreeMap<>(settings), isPatched).toString();
     system.library().flatMap(library -> library.warning(settings)).ifPresent(this::warn);
@@ -192,7 +208,7 @@ final class Builds implements AutoCloseable {
     } else if (ReadyMadeSystems.contains(system.file())
         && (system.library().isPresent()
             ? Library.isRelease(settings)
-            : system.operator().program().isPresent())
+            : system.operator().program().isPresent() || values.containsKey("classpath"))
         && !CoverageTool.isEnabled(settings)) {
       String key =
           system.preparation().build().map(command -> command.text(values)).orElse("")

@@ -26,6 +26,7 @@ import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.harness.systemfile.access.HttpProxies;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.ReplicaHash;
+import dev.labrys.sdk.internal.FixSwitches;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -176,7 +177,22 @@ final class DescribedProgram
         rejoined.containsKey(setup.node())
             ? file.admin().rejoin().orElseThrow().fill(placeholders)
             : List.of(),
-        file.addresses() == Recipe.Addresses.HTTP_PROXY ? proxies.environment(setup) : Map.of());
+        variables(setup));
+  }
+
+  private Map<String, String> variables(NodeSetup setup) {
+    Map<String, String> variables = new TreeMap<>();
+    if (file.addresses() == Recipe.Addresses.HTTP_PROXY) {
+      variables.putAll(proxies.environment(setup));
+    }
+    file.fixesForNodes(system.options())
+        .ifPresent(fixes -> variables.put(FixSwitches.VARIABLE, fixes));
+    return variables;
+  }
+
+  /// Returns the known bugs whose patches did not apply to the library.
+  List<String> rejectedPatches() throws IOException {
+    return builds.rejectedPatches(file, system.options());
   }
 
   private Map<String, List<String>> placeholders(NodeSetup setup) {

@@ -8,9 +8,12 @@ import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.api.Debuggee;
 import dev.labrys.simulator.api.Nodes;
 import dev.labrys.simulator.api.SimulatedSystem;
+import dev.labrys.simulator.jvm.JavaCommand;
 import dev.labrys.simulator.protocol.Adapter;
 import dev.labrys.simulator.protocol.ChildPool;
+import dev.labrys.simulator.protocol.LoadedClasses;
 import dev.labrys.simulator.protocol.SharedLibrary;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +46,35 @@ record DescribedSimulation(
     Optional<Path> sharedLibrary() {
       return Optional.of(Path.of(words.getFirst() + ".so"))
           .filter(file -> words.size() == 1 && file.isAbsolute() && Files.isRegularFile(file));
+    }
+
+    /// Returns the command if it starts Labrys's own JDK, without an option that affects the
+    /// program.
+    Optional<JavaCommand> java() {
+      if (!words.getFirst().equals(System.getProperty("java.home") + "/bin/java")) {
+        return Optional.empty();
+      }
+      try {
+        return Optional.of(
+                JavaCommand.parse(
+                    words.stream().filter(word -> !isEmptyArgumentFile(word)).toList()))
+            .filter(command -> command.options().isEmpty());
+      } catch (IOException _) {
+        // It has an option that only a JVM of its own can honor.
+        return Optional.empty();
+      }
+    }
+
+    private static boolean isEmptyArgumentFile(String word) {
+      return word.startsWith("@") && new File(word.substring(1)).length() == 0;
+    }
+
+    /// Loads the adapter into this process.
+    Adapter load() throws IOException {
+      Optional<JavaCommand> java = java();
+      return java.isPresent()
+          ? new LoadedClasses(java.get().classPath(), java.get().arguments())
+          : new SharedLibrary(sharedLibrary().orElseThrow());
     }
   }
 
@@ -97,22 +129,13 @@ record DescribedSimulation(
   @Override
   public Map<String, String> settings() {
     Map<String, String> settings = new TreeMap<>(values.values());
-    if (isPatched() && !values.text(Fixes.SETTING).equals(Fixes.WATCHED)) {
-      settings.put(Fixes.SETTING, Fixes.of(values, file.bugs()).toString());
-    }
+    file.fixesForNodes(values).ifPresent(fixes -> settings.put(Fixes.SETTING, fixes));
     return settings;
   }
 
   @Override
   public List<String> rejectedPatches() throws IOException {
-    return isPatched()
-        ? Files.readAllLines(
-            Path.of(Template.fillText("{build}/rejected-patches.txt", builds.get(file, values))))
-        : List.of();
-  }
-
-  private boolean isPatched() {
-    return file.isPatchable() && values.has(Fixes.SETTING);
+    return builds.rejectedPatches(file, values);
   }
 
   @Override
@@ -144,14 +167,19 @@ record DescribedSimulation(
   }
 
   @Override
-  public Optional<Map<String, String>> sharedLibraryEnvironment() throws IOException {
+  public Optional<Loading> loading() throws IOException {
+    if (values.isTrue(COVERAGE_SETTING)) {
+      return Optional.empty();
+    }
     Command command = command();
     // A library in any other folder could be left from an earlier version of the program.
     Path build = Path.of(Template.fillText("{build}", builds.get(file, values)));
     return command
         .sharedLibrary()
-        .filter(library -> library.startsWith(build) && !values.isTrue(COVERAGE_SETTING))
-        .map(_ -> command.environment());
+        .filter(library -> library.startsWith(build))
+        .map(_ -> Map.<String, String>of())
+        .or(() -> command.java().map(JavaCommand::properties))
+        .map(properties -> new Loading(command.environment(), properties));
   }
 
   private Adapter adapter() throws IOException {
@@ -160,7 +188,7 @@ record DescribedSimulation(
         command,
         () ->
             builds.areBorrowed()
-                ? new SharedLibrary(command.sharedLibrary().orElseThrow())
+                ? command.load()
                 : new ChildPool(command.words(), command.environment(), STEP_TIMEOUT));
   }
 

@@ -2,6 +2,7 @@ package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.sdk.internal.FixSwitches;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +17,13 @@ import java.util.stream.Collectors;
 /// @param startNanos for each of those bugs, the time on each node's clock from which its fix is
 ///   on; empty if it always is
 public record Fixes(SortedMap<String, List<Long>> startNanos) {
-  public static final String SETTING = "fixes";
+  public static final String SETTING = FixSwitches.SETTING;
   public static final String ALL = "all";
   public static final String ALL_BUT = "all-but:";
 
   /// Like [#ALL], but nodes report a probe whenever they ask whether a bug is fixed. A run without
   /// a bug's probe would therefore be the same without its fix.
-  public static final String WATCHED = "watched";
+  public static final String WATCHED = FixSwitches.WATCHED;
 
   private static final String NONE = "none";
 

@@ -25,6 +25,10 @@ public enum Placeholder {
   PATCHES(
       Group.BUILD,
       "With the setting `fixes`, the directory of the known bugs of a built-in library."),
+  SOURCES(
+      Group.BUILD,
+      "With the setting `fixes`, the source jars of the first library in `maven`, and of its"
+          + " sibling modules."),
   CACHE(Group.BUILD, "A directory that is kept between commands, and locked during the build."),
   REPORT(Group.COVERAGE, "The directory for the coverage report."),
   ID(Group.IDENTITY, "The name of the node, such as `n2`."),

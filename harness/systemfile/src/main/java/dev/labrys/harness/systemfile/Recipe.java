@@ -4,6 +4,7 @@ import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.ProgramFactory;
+import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
@@ -127,6 +128,14 @@ record Recipe(
   /// Returns whether the build can apply the fixes of known bugs.
   boolean isPatchable() {
     return bugs().stream().anyMatch(BugFolder::hasFix) && preparation.uses(Builds.PATCHES);
+  }
+
+  /// Returns the value of [Fixes#SETTING] in the form that nodes get; empty if the settings select
+  /// the library without patches.
+  Optional<String> fixesForNodes(Settings settings) {
+    return Optional.ofNullable(settings.values().get(Fixes.SETTING))
+        .filter(_ -> isPatchable())
+        .map(text -> text.equals(Fixes.WATCHED) ? text : Fixes.of(settings, bugs()).toString());
   }
 
   Readiness readiness() {

@@ -80,6 +80,11 @@ record SimulatedServers(
   }
 
   @Override
+  public List<String> rejectedPatches() throws IOException {
+    return program.rejectedPatches();
+  }
+
+  @Override
   public void stopIdleProcesses() throws IOException {
     hosts().pool.close();
   }
@@ -125,7 +130,8 @@ record SimulatedServers(
           key,
           () -> {
             ChildPool pool =
-                new ChildPool(Builds.jvmHost(command), mode.addNodeVariables(new HashMap<>()));
+                new ChildPool(Builds.jvmHost(command), mode.addNodeVariables(new HashMap<>()))
+                    .limitedTo(Runtime.getRuntime().availableProcessors());
             try {
               return new Hosts(pool, probe(pool));
             } catch (IOException | RuntimeException e) {

@@ -73,10 +73,10 @@ final class SystemFile {
   }
 
   private static DeclaredSettings withImplied(DeclaredSettings own, Recipe recipe) {
-    if (recipe.simulatesServers()) {
-      return own.with(Setting.of(SimulatedSystem.FILE_SYSTEM_SETTING, "ext4", "ext4", "posix"));
-    }
-    return recipe.isPatchable() ? own.with(Fixes.DECLARATION) : own;
+    DeclaredSettings all = recipe.isPatchable() ? own.with(Fixes.DECLARATION) : own;
+    return recipe.simulatesServers()
+        ? all.with(Setting.of(SimulatedSystem.FILE_SYSTEM_SETTING, "ext4", "ext4", "posix"))
+        : all;
   }
 
   private static Recipe recipe(Path file, YamlFields fields, DeclaredSettings settings) {

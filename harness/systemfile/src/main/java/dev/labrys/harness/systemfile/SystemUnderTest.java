@@ -88,6 +88,11 @@ public record SystemUnderTest(
     return recipe.isPatchable();
   }
 
+  /// Returns whether the nodes of its patched library report probes in a deployment.
+  public boolean reportsProbes(Deployment deployment) {
+    return isPatchable() && deployment == Deployment.SIMULATION && !recipe.simulatesBinaries();
+  }
+
   /// Returns whether a value from an untrusted source is safe to use. Free text can name a program
   /// or become part of a command, so it is safe only if the system file has it.
   public boolean isTrusted(String setting, String value) {

@@ -154,14 +154,14 @@ public final class Workspace implements AutoCloseable {
   public Optional<String> version(SystemUnderTest system, Settings chosen) {
     Recipe recipe = system.recipe();
     Map<String, List<String>> values = Template.values(system.resolve(chosen));
+    String patches = chosen.has(Fixes.SETTING) ? " with fixes=" + chosen.text(Fixes.SETTING) : "";
     if (recipe.library().isPresent()) {
-      String patches = chosen.has(Fixes.SETTING) ? " with fixes=" + chosen.text(Fixes.SETTING) : "";
       return Optional.of(recipe.library().get().describe(values, builds::revision) + patches);
     }
     return Stream.concat(recipe.start().stream(), recipe.simulate().stream())
         .filter(command -> command.has("classpath") && !recipe.preparation().libraries().isEmpty())
         .findAny()
-        .map(_ -> String.join(", ", recipe.preparation().coordinates(values)));
+        .map(_ -> String.join(", ", recipe.preparation().coordinates(values)) + patches);
   }
 
   /// Builds the tests in a tree of the MIT labs, and returns the command that runs them.

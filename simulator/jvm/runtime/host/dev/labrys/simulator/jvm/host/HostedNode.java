@@ -2,6 +2,7 @@ package dev.labrys.simulator.jvm.host;
 
 import static dev.labrys.simulator.server.NodeDevices.LOOKAHEAD_NANOS;
 
+import dev.labrys.sdk.internal.FixSwitches;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Node;
@@ -32,6 +33,11 @@ final class HostedNode implements Node, Hardware {
   private LineSessions client;
   private long timerNanos = Clock.NEVER;
 
+  /// The time on the node's clock at which that of the machine is zero.
+  private long originNanos;
+
+  private FixSwitches switches;
+
   HostedNode(int classes) {
     this.classes = classes;
   }
@@ -42,6 +48,8 @@ final class HostedNode implements Node, Hardware {
     if (input instanceof Input.Start start) {
       boot(start, nowNanos);
     }
+    String fixes = machine.environment.getOrDefault(FixSwitches.VARIABLE, "");
+    switches = new FixSwitches(fixes, machine.host, originNanos + nowNanos, sink);
     machine.clock.advanceTo(nowNanos);
     switch (input) {
       case Input.Start _ -> {}
@@ -73,6 +81,7 @@ final class HostedNode implements Node, Hardware {
 
   private void boot(Input.Start start, long nowNanos) {
     Boot boot = Boot.fromSettings(start.settings());
+    originNanos = Boot.originNanos(start.settings());
     // The previous process may have run ahead, and clocks must not go back.
     machine =
         new Machine(start.node(), start.seed(), nowNanos + 2 * LOOKAHEAD_NANOS, classes, this);
@@ -115,6 +124,16 @@ final class HostedNode implements Node, Hardware {
   @Override
   public void refused(String message) {
     outputs.accept(new Output.Append(Boot.REFUSALS, message.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Override
+  public boolean isFixed(String bug) {
+    return switches.isFixed(bug);
+  }
+
+  @Override
+  public boolean probe(String bug, boolean isFaulty) {
+    return switches.probe(bug, isFaulty);
   }
 
   @Override

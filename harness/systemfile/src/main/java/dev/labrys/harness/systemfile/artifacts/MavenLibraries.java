@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.maven.settings.building.DefaultSettingsBuilderFactory;
 import org.apache.maven.settings.building.DefaultSettingsBuildingRequest;
 import org.apache.maven.settings.building.SettingsBuildingException;
@@ -72,6 +73,29 @@ public record MavenLibraries(List<String> coordinates, Path cache) {
     Files.move(written, cached, StandardCopyOption.ATOMIC_MOVE);
 
     return path;
+  }
+
+  /// Returns the path of the source jars of the first library and of its sibling modules, which are
+  /// those on the class path with the same group and version. It downloads any that are missing.
+  public String sourcePath() throws IOException {
+    DefaultArtifact first = new DefaultArtifact(coordinates.getFirst());
+    Pattern sibling =
+        Pattern.compile(
+            "/%s/([^/]+)/%s/"
+                .formatted(
+                    Pattern.quote(first.getGroupId().replace('.', '/')),
+                    Pattern.quote(first.getVersion())));
+    List<String> sources =
+        sibling
+            .matcher(classPath())
+            .results()
+            .map(jar ->
+                String.join(
+                    ":", first.getGroupId(), jar.group(1), "jar:sources", first.getVersion()))
+            .toList();
+    return Arrays.stream(new MavenLibraries(sources, cache).classPath().split(File.pathSeparator))
+        .filter(jar -> jar.endsWith("-sources.jar"))
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   /// Resolves the class path without the cache.
