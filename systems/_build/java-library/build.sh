@@ -75,8 +75,6 @@ if [ -d "$library" ]; then
 elif [ -n "$patches" ]; then
   mkdir release
   printf '%s\n' "$source_jars" | tr : '\n' | while read -r jar; do (cd release && "$bin/jar" xf "$jar"); done
-  LIBRARY_SERIES=$(echo "$library" | cut -d . -f 1,2)
-  export LIBRARY_SERIES
   apply_patches release
 fi
 # Like the releases, these classes must not link string concatenations at run time.

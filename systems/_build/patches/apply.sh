@@ -15,7 +15,7 @@ chmod -R u+w library
 for fix in "$2"/*/fix.patch; do
   bug=${fix%/*}
   # A library with several release lines has separate bugs for each.
-  [ -z "${LIBRARY_SERIES:-}" ] || grep -q "^versions:.*[[ \"]${LIBRARY_SERIES}[.\"]" "$bug/bug.yaml" || continue
+  [ -z "${LIBRARY_SERIES:-}" ] || grep -q "^versions:.*$LIBRARY_SERIES\." "$bug/bug.yaml" || continue
   series=-${LIBRARY_SERIES:-}
   [ -f "$bug/fix$series.patch" ] || series=
   # Within some other checkout, Git would silently skip all files.

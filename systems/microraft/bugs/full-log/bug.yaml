@@ -6,5 +6,6 @@ upstream:
   status: no-report-found
   searched: 2026-12-29
 symptoms:
-  - {finding: stuck-replica, set: {max-pending-entries: "10"}}
-  - {finding: no-recovery, version: "0.9", set: {snapshot-threshold: "3", max-pending-entries: "10"}}
+  - {finding: stuck-replica, version: "0.9"}
+  - {finding: no-recovery, version: "0.9"}
+  - {finding: failed-admin-operation, version: "0.9"}

@@ -6,5 +6,7 @@ upstream:
   status: no-report-found
   searched: 2026-12-29
 symptoms:
-  - {finding: no-recovery, faults: [snapshot]}
-  - {finding: stuck-replica, faults: [snapshot]}
+  - {finding: no-recovery}
+  - {finding: stuck-replica}
+  - {finding: failed-admin-operation}
+  - {finding: crash, at: "RaftNodeImpl.sendAppendEntriesRequest"}

@@ -6,4 +6,4 @@ upstream:
   status: no-report-found
   searched: 2026-12-29
 symptoms:
-  - {finding: no-recovery, version: "0.9", faults: [kill, stale-response], within: 2s}
+  - {finding: no-recovery, within: 2s}

@@ -57,7 +57,7 @@ record BugCase(
         bug.name(),
         Settings.NONE
             .with(Fixes.SETTING, Fixes.ALL_BUT + bug.name())
-            .with("library", data.items("versions", YamlFields::text).getLast()),
+            .with(Systems.named(bug.system()).settings().names().contains("library") ? "library" : "version", data.items("versions", YamlFields::text).getLast()),
         !foundBy.equals("report"),
         List.of(),
         true,
@@ -71,7 +71,8 @@ record BugCase(
     return new BugCase(
         system,
         YamlFields.text(fields.required("name")),
-        Systems.named(system).isPatchable() ? settings.with(Fixes.SETTING, Fixes.ALL) : settings,
+        // Not all old releases of the Java servers have published sources.
+        Systems.named(system).isPatchable() && !settings.has("version") ? settings.with(Fixes.SETTING, Fixes.ALL) : settings,
         false,
         fields.items("symptoms", KnownFinding::parse),
         fields.optional("traced", YamlFields::isTrue).orElse(false),

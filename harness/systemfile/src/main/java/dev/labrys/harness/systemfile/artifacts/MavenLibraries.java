@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile.artifacts;
 
+import java.util.ArrayList;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
 import eu.maveniverse.maven.mima.context.Context;
@@ -15,8 +16,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.apache.maven.settings.building.DefaultSettingsBuilderFactory;
 import org.apache.maven.settings.building.DefaultSettingsBuildingRequest;
 import org.apache.maven.settings.building.SettingsBuildingException;
@@ -76,7 +77,7 @@ public record MavenLibraries(List<String> coordinates, Path cache) {
   }
 
   /// Returns the path of the source jars of the first library and of its sibling modules, which are
-  /// those on the class path with the same group and version. It downloads any that are missing.
+  /// those on the class path with the same group and version. It downloads any that are missing, and omits a sibling whose sources are not published.
   public String sourcePath() throws IOException {
     DefaultArtifact first = new DefaultArtifact(coordinates.getFirst());
     Pattern sibling =
@@ -85,17 +86,19 @@ public record MavenLibraries(List<String> coordinates, Path cache) {
                 .formatted(
                     Pattern.quote(first.getGroupId().replace('.', '/')),
                     Pattern.quote(first.getVersion())));
-    List<String> sources =
-        sibling
-            .matcher(classPath())
-            .results()
-            .map(jar ->
-                String.join(
-                    ":", first.getGroupId(), jar.group(1), "jar:sources", first.getVersion()))
-            .toList();
-    return Arrays.stream(new MavenLibraries(sources, cache).classPath().split(File.pathSeparator))
-        .filter(jar -> jar.endsWith("-sources.jar"))
-        .collect(Collectors.joining(File.pathSeparator));
+    List<String> jars = new ArrayList<>();
+    for (MatchResult module : sibling.matcher(classPath()).results().toList()) {
+      String sources = String.join(":", first.getGroupId(), module.group(1), "jar:sources", first.getVersion());
+      try {
+        // Its dependencies follow it.
+        jars.add(new MavenLibraries(List.of(sources), cache).classPath().split(File.pathSeparator, -1)[0]);
+      } catch (SystemMissingException e) {
+        if (jars.isEmpty()) {
+          throw e;
+        }
+      }
+    }
+    return String.join(File.pathSeparator, jars);
   }
 
   /// Resolves the class path without the cache.
