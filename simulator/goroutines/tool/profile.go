@@ -42,9 +42,10 @@ func (s *source) profile() {
 	base := filepath.Base(s.name)
 	table := fmt.Sprintf("labrysBlocks%x", crc32.ChecksumIEEE([]byte(base)))
 	var blocks []string
-	isGenerated := generated.MatchString(s.text)
+	// The probes of known bugs are our code, which a hint must not name.
+	isSkipped := generated.MatchString(s.text) || strings.HasPrefix(base, "probe_")
 	for _, declaration := range s.tree.Decls {
-		if function, isFunction := declaration.(*ast.FuncDecl); isFunction && !isGenerated {
+		if function, isFunction := declaration.(*ast.FuncDecl); isFunction && !isSkipped {
 			for _, start := range blockStarts(function) {
 				s.replace(start+1, start+1, fmt.Sprintf("%s[%d].Enter();", table, len(blocks)))
 				name := fmt.Sprintf("%s@%s:%d", function.Name.Name, base, s.files.Position(start).Line)

@@ -78,7 +78,7 @@ elif [ -n "$patches" ]; then
   apply_patches release
 fi
 # Like the releases, these classes must not link string concatenations at run time.
-[ ! -d patched ] || [ -z "$(ls patched)" ] || compile patched -XDstringConcat=inline ||
+[ ! -d patched ] || [ -z "$(ls patched)" ] || compile patched -source 17 -XDstringConcat=inline ||
   fail "the patches for known bugs don't compile with this version"
 compile "$adapter" || fail "the adapter does not compile with this version of the library"
 [ "$coverage" != true ] || prepare_coverage
