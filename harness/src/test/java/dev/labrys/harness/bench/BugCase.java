@@ -57,7 +57,11 @@ record BugCase(
         bug.name(),
         Settings.NONE
             .with(Fixes.SETTING, Fixes.ALL_BUT + bug.name())
-            .with(Systems.named(bug.system()).settings().names().contains("library") ? "library" : "version", data.items("versions", YamlFields::text).getLast()),
+            .with(
+                Systems.named(bug.system()).resolve(Settings.NONE).has("library")
+                    ? "library"
+                    : "version",
+                data.items("versions", YamlFields::text).getLast()),
         !foundBy.equals("report"),
         List.of(),
         true,
@@ -72,7 +76,9 @@ record BugCase(
         system,
         YamlFields.text(fields.required("name")),
         // Not all old releases of the Java servers have published sources.
-        Systems.named(system).isPatchable() && !settings.has("version") ? settings.with(Fixes.SETTING, Fixes.ALL) : settings,
+        Systems.named(system).isPatchable() && !settings.has("version")
+            ? settings.with(Fixes.SETTING, Fixes.ALL)
+            : settings,
         false,
         fields.items("symptoms", KnownFinding::parse),
         fields.optional("traced", YamlFields::isTrue).orElse(false),

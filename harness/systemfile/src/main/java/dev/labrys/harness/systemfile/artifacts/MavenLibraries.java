@@ -1,6 +1,5 @@
 package dev.labrys.harness.systemfile.artifacts;
 
-import java.util.ArrayList;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
 import eu.maveniverse.maven.mima.context.Context;
@@ -12,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +77,8 @@ public record MavenLibraries(List<String> coordinates, Path cache) {
   }
 
   /// Returns the path of the source jars of the first library and of its sibling modules, which are
-  /// those on the class path with the same group and version. It downloads any that are missing, and omits a sibling whose sources are not published.
+  /// those on the class path with the same group and version. It downloads any that are missing,
+  /// and omits a sibling whose sources are not published.
   public String sourcePath() throws IOException {
     DefaultArtifact first = new DefaultArtifact(coordinates.getFirst());
     Pattern sibling =
@@ -88,10 +89,14 @@ public record MavenLibraries(List<String> coordinates, Path cache) {
                     Pattern.quote(first.getVersion())));
     List<String> jars = new ArrayList<>();
     for (MatchResult module : sibling.matcher(classPath()).results().toList()) {
-      String sources = String.join(":", first.getGroupId(), module.group(1), "jar:sources", first.getVersion());
+      String sources =
+          String.join(":", first.getGroupId(), module.group(1), "jar:sources", first.getVersion());
       try {
         // Its dependencies follow it.
-        jars.add(new MavenLibraries(List.of(sources), cache).classPath().split(File.pathSeparator, -1)[0]);
+        jars.add(
+            new MavenLibraries(List.of(sources), cache)
+                .classPath()
+                .split(File.pathSeparator, -1)[0]);
       } catch (SystemMissingException e) {
         if (jars.isEmpty()) {
           throw e;
