@@ -603,15 +603,7 @@ final class NemesisTest {
 
   @Test
   void aDurationStartsWhenTheFaultIsInForce() {
-    new Nemesis(
-            cluster,
-            cluster.nodes(),
-            new SlowTimeline(new SimTimeline(simulation)),
-            new Seed(8).stream("nemesis"),
-            recorded::add,
-            incidents::add)
-        .play(Plan.parse("1s..3s pause:target=n1"), new Seed(1), () -> 0, () -> {});
-    simulation.run(60 * SECOND);
+    pauseFromOneToThreeSeconds(new SlowTimeline(new SimTimeline(simulation)));
 
     assertThat(incidents)
         .extracting(Incident::phase)
@@ -624,19 +616,23 @@ final class NemesisTest {
 
   @Test
   void aFaultThatStartsLateKeepsItsDuration() {
+    pauseFromOneToThreeSeconds(new StalledTimeline(new SimTimeline(simulation), 2 * SECOND));
+
+    assertThat(incidents)
+        .extracting(Incident::timeNanos)
+        .containsExactly(2 * SECOND, 2 * SECOND, 4 * SECOND, 4 * SECOND);
+  }
+
+  private void pauseFromOneToThreeSeconds(Timeline timeline) {
     new Nemesis(
             cluster,
             cluster.nodes(),
-            new StalledTimeline(new SimTimeline(simulation), 2 * SECOND),
+            timeline,
             new Seed(8).stream("nemesis"),
             recorded::add,
             incidents::add)
         .play(Plan.parse("1s..3s pause:target=n1"), new Seed(1), () -> 0, () -> {});
     simulation.run(60 * SECOND);
-
-    assertThat(incidents)
-        .extracting(Incident::timeNanos)
-        .containsExactly(2 * SECOND, 2 * SECOND, 4 * SECOND, 4 * SECOND);
   }
 
   /// Runs no task before `untilNanos`, like a host that stalls.

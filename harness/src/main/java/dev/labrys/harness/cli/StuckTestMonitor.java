@@ -64,9 +64,7 @@ final class StuckTestMonitor {
   }
 
   private static Optional<StackTraceElement> simulatedUserFrame(StackTraceElement[] stack) {
-    return Stream.of(stack)
-        .filter(frame -> JavaCode.LOADER.equals(frame.getClassLoaderName()))
-        .findFirst()
+    return JavaCode.frameIn(stack)
         .filter(_ ->
             Stream.of(stack)
                 .anyMatch(frame -> frame.getClassName().equals(SimulatedRun.class.getName())));

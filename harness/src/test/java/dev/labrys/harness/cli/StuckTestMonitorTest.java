@@ -3,7 +3,6 @@ package dev.labrys.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.harness.experiment.SimulatedRun;
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 final class StuckTestMonitorTest {
   private static final StackTraceElement USER =
-      new StackTraceElement(JavaCode.LOADER, null, null, "Seats", "next", "Seats.java", 7);
+      new StackTraceElement("labrys-test", null, null, "Seats", "next", "Seats.java", 7);
   private static final StackTraceElement SIMULATION =
       new StackTraceElement(SimulatedRun.class.getName(), "perform", "SimulatedRun.java", 1);
 

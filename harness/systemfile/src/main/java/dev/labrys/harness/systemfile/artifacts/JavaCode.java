@@ -44,7 +44,7 @@ import javax.tools.ToolProvider;
 /// @param className the class of the object; empty for a source file
 /// @param state the components of the object as JSON, if it is a record
 public record JavaCode(String path, String className, String state) {
-  public static final String LOADER = "labrys-test";
+  private static final String LOADER = "labrys-test";
 
   private static final long MAX_SOURCE_BYTES = 1 << 20;
   private static final Pattern DEPENDENCIES = Pattern.compile("^//DEPS +(.+)$", Pattern.MULTILINE);
