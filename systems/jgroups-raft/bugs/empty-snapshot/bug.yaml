@@ -8,4 +8,5 @@ upstream:
   links:
     e628b7d: https://github.com/jgroups-extras/jgroups-raft/commit/e628b7d
 symptoms:
+  - {finding: failed-restart, at: PersistentState.readFrom}
   - {finding: crash, at: PersistentState.readFrom}

@@ -8,5 +8,6 @@ upstream:
   links:
     "4c6961f": https://github.com/jgroups-extras/jgroups-raft/commit/4c6961f
 symptoms:
+  - {finding: failed-restart, at: getVotedFor, faults: [power-loss]}
   - {finding: crash, at: getVotedFor, faults: [power-loss]}
   - {finding: election-safety, set: {file-system: ext4}, faults: [power-loss]}

@@ -6,4 +6,5 @@ upstream:
   status: no-report-found
   searched: 2026-12-29
 symptoms:
+  - {finding: failed-restart, at: "becomeLeader: IllegalArgumentException Illegal state STATE_FOLLOWER"}
   - {finding: crash, at: "becomeLeader: IllegalArgumentException Illegal state STATE_FOLLOWER"}

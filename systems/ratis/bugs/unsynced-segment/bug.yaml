@@ -6,5 +6,7 @@ upstream:
   status: no-report-found
   searched: 2026-12-29
 symptoms:
+  - {finding: failed-restart, at: SegmentedRaftLogCache.validateAdding}
   - {finding: crash, at: SegmentedRaftLogCache.validateAdding}
+  - {finding: failed-restart, at: "Read extra bytes after the terminator", faults: [kill, power-loss]}
   - {finding: crash, at: "Read extra bytes after the terminator", faults: [kill, power-loss]}

@@ -6,4 +6,5 @@ upstream:
   status: no-report-found
   searched: 2026-12-29
 symptoms:
+  - {finding: failed-restart, at: "KeyValues.load: EOFException", faults: [snapshot-installed]}
   - {finding: crash, at: "KeyValues.load: EOFException", faults: [snapshot-installed]}

@@ -6,5 +6,7 @@ upstream:
   status: no-report-found
   searched: 2026-12-29
 symptoms:
+  - {finding: failed-restart, at: "onTxnLoaded: IllegalStateException Committed proposal cached out of order", faults: [power-loss]}
   - {finding: crash, at: "onTxnLoaded: IllegalStateException Committed proposal cached out of order", faults: [power-loss]}
+  - {finding: failed-restart, at: "FileHeader.deserialize: EOFException", faults: [power-loss]}
   - {finding: crash, at: "FileHeader.deserialize: EOFException", faults: [power-loss]}

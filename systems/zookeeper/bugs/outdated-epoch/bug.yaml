@@ -8,5 +8,7 @@ upstream:
   links:
     ZOOKEEPER-2354: https://github.com/apache/zookeeper/pull/1109
 symptoms:
+  - {finding: failed-restart, at: "IOException The current epoch is older"}
   - {finding: crash, at: "IOException The current epoch is older"}
+  - {finding: failed-restart, at: "IOException Found null"}
   - {finding: crash, at: "IOException Found null"}

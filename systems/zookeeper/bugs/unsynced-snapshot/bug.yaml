@@ -9,4 +9,5 @@ upstream:
     determinismo: https://github.com/pfeodrippe/determinismo/blob/12e1b6d58c850b14cf6fc260794b69bb6bf68955/examples/zookeeper/README.md
     ZOOKEEPER-3220: https://issues.apache.org/jira/browse/ZOOKEEPER-3220
 symptoms:
+  - {finding: failed-restart, at: "IOException No snapshot found"}
   - {finding: crash, at: "IOException No snapshot found"}

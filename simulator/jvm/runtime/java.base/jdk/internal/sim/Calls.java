@@ -1,6 +1,7 @@
 package jdk.internal.sim;
 
 import dev.labrys.simulator.os.Clock;
+import dev.labrys.simulator.os.file.Inode;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -77,6 +78,18 @@ public final class Calls {
     setLogging(wasLogging);
     fuel = fuelBefore;
     return Machine.current().hardware.probe(bug, holds);
+  }
+
+  /// Like [#isFixed].
+  public static boolean hasUnsyncedWrites(String file) {
+    return Machine.current().volume.find(file).filter(Inode::hasUnsyncedWrites).isPresent();
+  }
+
+  /// Replaces the method of the SDK's class `RanBlocks`. Probes and debug messages are not reported.
+  public static void enterBlock(String name) {
+    if (isSimulated() && !current.isLogging) {
+      current.machine.hardware.ran(name);
+    }
   }
 
   public static void enter(Object lock) {

@@ -16,6 +16,9 @@ public interface Hardware {
   /// Returns whether the fix of a known bug is switched on.
   boolean isFixed(String bug);
 
+  /// Notes that an instrumented program has begun a block of code.
+  void ran(String block);
+
   /// Reports the faulty condition of a known bug, and returns whether its fix must act.
   boolean probe(String bug, boolean isFaulty);
 

@@ -10,7 +10,6 @@ import dev.labrys.simulator.os.file.Change;
 import dev.labrys.simulator.os.file.Journal;
 import dev.labrys.simulator.os.file.Names;
 import dev.labrys.simulator.os.file.Volume;
-import dev.labrys.simulator.server.NodeDevices;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

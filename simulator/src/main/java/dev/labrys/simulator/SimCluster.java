@@ -240,6 +240,11 @@ public final class SimCluster
     leadingNode().call(id -> new Input.Transfer(id, number), _ -> {});
   }
 
+  /// Counts the request to transfer a server's leadership, which the simulator sees only as bytes.
+  public void reportHandover(NodeId leader, NodeId target) {
+    simulation.situations().count(Situation.HANDOVER, machine(leader).node().number(), machine(target).node().number());
+  }
+
   @Override
   public void takeSnapshot(NodeId id) {
     capabilities.require(Capability.TAKE_SNAPSHOTS);

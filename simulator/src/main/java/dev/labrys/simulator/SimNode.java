@@ -126,13 +126,7 @@ public final class SimNode {
 
   /// Returns the status that the node has reported; empty if it is not running or reports none.
   public Optional<NodeStatus> status() {
-    if (!isUp || isPaused) {
-      return Optional.empty();
-    }
-    return simulation
-        .processes()
-        .map(driver -> driver.status(number, clock.nowNanos()))
-        .orElseGet(() -> state.status(simulation.features()));
+    return isUp && !isPaused ? state.status(simulation.features()) : Optional.empty();
   }
 
   /// Returns what the node has reported since it started.

@@ -351,7 +351,7 @@ final class Situations implements Observer {
     }
   }
 
-  private void count(Situation situation, int actor, int peer) {
+  void count(Situation situation, int actor, int peer) {
     if (counts.merge(situation, 1L, Long::sum) == 1) {
       onFirst.run();
     }

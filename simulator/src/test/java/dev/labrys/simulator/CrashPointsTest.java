@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.os.file.Change;
 import dev.labrys.simulator.os.file.Journal;
-import dev.labrys.simulator.server.NodeDevices;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

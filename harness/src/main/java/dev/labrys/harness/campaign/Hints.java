@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// Finds the functions that ran shortly before a violation, and rarely in passing runs. It repeats
 /// runs on an instrumented build, so the search itself is not slowed.
 public final class Hints implements AutoCloseable {
-  /// The baseline has the minimum number of runs even after the deadline.
+  /// After the deadline, the baseline grows until it has this many runs, or half as many passes.
   private static final int MIN_RUNS = 16;
 
   private static final int MAX_RUNS = 40;
@@ -64,7 +64,7 @@ public final class Hints implements AutoCloseable {
 
   /// Returns whether the nodes of a cluster can be built to report the code that they run.
   public static boolean supports(ClusterPlan cluster) {
-    return cluster.deployment().has(Guarantee.REPEATABLE) && cluster.tested().isGoAdapter();
+    return cluster.deployment().has(Guarantee.REPEATABLE) && cluster.tested().canReportCode();
   }
 
   /// Returns the hints for a violation of a run.
@@ -105,7 +105,7 @@ public final class Hints implements AutoCloseable {
   }
 
   private void extendBaseline(Deadline deadline) throws IOException {
-    for (; baseline.hasNext() && (runs < MIN_RUNS || !deadline.isOver()); runs++) {
+    for (; baseline.hasNext() && ((runs < MIN_RUNS && passes < MIN_RUNS / 2) || !deadline.isOver()); runs++) {
       Spectrum spectrum = new Spectrum();
       if (observe(baseline.next().experiment().get(), spectrum, deadline).conclusion().status()
           == Status.VALID) {

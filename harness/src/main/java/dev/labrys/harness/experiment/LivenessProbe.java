@@ -1,5 +1,6 @@
 package dev.labrys.harness.experiment;
 
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.checker.run.liveness.Liveness;
 import dev.labrys.checker.run.liveness.LivenessWatch;
@@ -155,6 +156,11 @@ final class LivenessProbe {
   /// call this method.
   boolean holdsPlan() {
     return holdsPlan;
+  }
+
+  /// See [LivenessWatch#violation].
+  Optional<Violation> violation() {
+    return watch.violation();
   }
 
   /// Returns whether the cluster has recovered, and enough operations have succeeded for a verdict.

@@ -11,7 +11,7 @@ import dev.labrys.cluster.Timeline;
 import dev.labrys.harness.experiment.audit.Connector;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.history.record.ReplicaHash;
-import dev.labrys.simulator.binary.Fibers;
+import dev.labrys.simulator.server.Fibers;
 import dev.labrys.workload.AdaptiveTimeout;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.OperationRecorder;

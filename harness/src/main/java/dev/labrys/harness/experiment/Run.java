@@ -1,5 +1,6 @@
 package dev.labrys.harness.experiment;
 
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.FaultCoverage;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Cluster;
@@ -280,6 +281,7 @@ public final class Run {
     private final LivenessProbe probe;
     private final ClusterMonitor monitor;
     private final AtomicLong completions = new AtomicLong();
+    private Consumer<Violation> onOutage = _ -> {};
     private volatile boolean isPlanFinished;
     private volatile long quietStartNanos = Plan.NEVER;
 
@@ -315,6 +317,12 @@ public final class Run {
     public void completed(Action action, long timeNanos, Reply reply) {
       progress.count(reply.outcome());
       completions.incrementAndGet();
+    }
+
+    /// Passes a violation of liveness to `listener` as soon as it is proven, and at each later step.
+    Phases onOutage(Consumer<Violation> listener) {
+      onOutage = listener;
+      return this;
     }
 
     /// Performs all phases.
@@ -581,6 +589,7 @@ public final class Run {
         clock.advance(STEP_NANOS);
         boolean wasHolding = probe.holdsPlan();
         probe.advance();
+        probe.violation().ifPresent(onOutage);
         if (probe.holdsPlan() != wasHolding) {
           progress.step(
               wasHolding

@@ -38,8 +38,8 @@ import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.SimTimeline;
 import dev.labrys.simulator.Simulation;
 import dev.labrys.simulator.api.SimulatedSystem;
-import dev.labrys.simulator.binary.BinaryCluster;
-import dev.labrys.simulator.binary.BinarySystem;
+import dev.labrys.simulator.server.ServerCluster;
+import dev.labrys.simulator.server.ServerSystem;
 import dev.labrys.workload.ClientPool;
 import java.io.IOException;
 import java.util.List;
@@ -52,7 +52,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /// A run in the simulator. It ends at the first crash or violated invariant that no fault excuses,
-/// unless it is known and has a [Continuation].
+/// unless it is known and has a [Continuation]. A run of servers also ends when a new outage is
+/// proven, because its audit would take long and report that outage again.
 public final class SimulatedRun {
   private final RunContext context;
   private final Experiment experiment;
@@ -229,8 +230,8 @@ public final class SimulatedRun {
       cluster.crashPoints().onCrash(recorder::record);
       simulation.onNewSituation(() -> recorder.record(new Entry.Reached(simulation.reached())));
       try {
-        if (system instanceof BinarySystem binaries) {
-          runBinaries(binaries, simulation, cluster, recorder);
+        if (system instanceof ServerSystem servers) {
+          runServers(servers, simulation, cluster, recorder);
         } else {
           run(simulation, cluster, recorder);
         }
@@ -275,7 +276,7 @@ public final class SimulatedRun {
     List<Integer> all = IntStream.rangeClosed(1, experiment.cluster().nodes()).boxed().toList();
     List<Integer> rest =
         all.stream().filter(node -> !removed.contains(NodeId.numbered(node))).toList();
-    return !(system instanceof BinarySystem)
+    return !(system instanceof ServerSystem)
             && !rest.isEmpty()
             && experiment.cluster().tolerances().contains(Tolerance.NEW_NODES)
         ? rest
@@ -301,16 +302,19 @@ public final class SimulatedRun {
     }
     boolean continues =
         Continuation.after(violation.property()).isPresent()
-            && experiment.huntContext().known().match(violation, recorder.events()).isPresent();
+            && isKnown(violation, recorder);
     if (continues) {
       recorder.record(new Entry.Continued(violation.property()));
     }
     return continues;
   }
 
+  private boolean isKnown(Violation violation, RunRecorder recorder) {
+    return experiment.huntContext().known().match(violation, recorder.events()).isPresent();
+  }
+
   private void run(Simulation simulation, SimCluster cluster, RunRecorder recorder)
       throws IOException, InterruptedException {
-
     FaultPlan plan = FaultPlan.of(context, cluster);
     PendingRequests requests =
         new PendingRequests(
@@ -334,13 +338,18 @@ public final class SimulatedRun {
     requests.await();
   }
 
-  private void runBinaries(
-      BinarySystem binaries, Simulation simulation, SimCluster hardware, RunRecorder recorder)
+  private void runServers(
+      ServerSystem servers, Simulation simulation, SimCluster hardware, RunRecorder recorder)
       throws IOException, InterruptedException {
     LoggedMilestones milestones =
         new LoggedMilestones(experiment.cluster().tested().logPatterns(), new TreeMap<>());
     simulation.observe(milestones);
-    try (BinaryCluster cluster = new BinaryCluster(simulation, hardware, binaries)) {
+    recorder.listen(timed -> {
+      if (timed.entry() instanceof Entry.Exited || timed.entry() instanceof Entry.CrashLogged) {
+        simulation.after(0, () -> endAtCrash(recorder));
+      }
+    });
+    try (ServerCluster cluster = new ServerCluster(simulation, hardware, servers)) {
       FaultPlan plan = FaultPlan.of(context, cluster);
       if (plan.plan().initialFaults().stream()
           .anyMatch(fault -> fault.kind() == FaultKind.CRASH_POINT)) {
@@ -349,6 +358,7 @@ public final class SimulatedRun {
         cluster.start();
       }
       phases(simulation, cluster, cluster.fibers(), recorder)
+          .onOutage(outage -> endAtOutage(outage, recorder))
           .run(
               plan, new ProgramConnector(cluster.program(), cluster, experiment, cluster.fibers()));
       cluster
@@ -356,11 +366,31 @@ public final class SimulatedRun {
           .as(Program.Diagnostics.class)
           .malformedStatuses()
           .forEach(reason -> recorder.record(new Entry.AdapterFailed(reason)));
-    }
+    } finally {
     milestones.counts.forEach((node, counts) ->
         counts.forEach((milestone, count) ->
             recorder.record(
                 new Entry.MilestoneLogged(NodeId.numbered(node).name(), milestone, count))));
+    }
+  }
+
+  private void endAtCrash(RunRecorder recorder) {
+    for (Violation crash : Crashes.certain(recorder.events())) {
+      boolean continues =
+          crash.kind() == Violation.Kind.CRASH
+              ? continuePast(crash, recorder)
+              : !endsAtViolation || isKnown(crash, recorder);
+      if (!continues) {
+        throw new ViolationException(crash.property(), List.of(), crash.evidence());
+      }
+    }
+  }
+
+  private void endAtOutage(Violation outage, RunRecorder recorder) {
+    // After a known crash, liveness is not checked.
+    if (endsAtViolation && !isKnown(outage, recorder) && recorder.events().all(Entry.Continued.class).isEmpty()) {
+      throw new ViolationException(outage.property(), List.of(), outage.evidence());
+    }
   }
 
   private Run.Phases phases(

@@ -7,7 +7,7 @@ import dev.labrys.harness.systemfile.Workspace;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.api.SimulatedSystem;
-import dev.labrys.simulator.binary.BinarySystem;
+import dev.labrys.simulator.server.ServerSystem;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -22,19 +22,17 @@ public record SimulationDriver(ClusterPlan plan, Workspace workspace) implements
 
   @Override
   public Capabilities capabilities() throws IOException {
-    return system() instanceof BinarySystem binaries
-        ? binaries.capabilities()
+    return system() instanceof ServerSystem servers
+        ? servers.capabilities()
         : SimCluster.capabilities(system().features());
   }
 
   @Override
   public Optional<String> version() {
     try {
-      return plan.tested().simulatesBinaries(plan.deployment())
-              && !plan.tested().fallsBackToStub()
-              && system() instanceof BinarySystem binaries
-          ? Optional.of(binaries.version())
-          : workspace.version(plan.tested(), plan.settings());
+      Optional<String> binaries =
+          system() instanceof ServerSystem servers ? servers.version() : Optional.empty();
+      return binaries.or(() -> workspace.version(plan.tested(), plan.settings()));
     } catch (IOException _) {
       // Any attempt to run it reports the reason.
       return Optional.empty();

@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 /// recover, so their runs have several phases.
 enum Profile {
   LIBRARY(1.7, 0, 15, 45, 95),
-  /// Simulated servers. Like real ones, they are mostly observed through their clients.
-  SERVERS(1.7, 50, 50, 35, 100),
-  /// Simulated binaries, which are also started and administered like real ones.
+  /// Java servers on the patched JDK, whose steps the simulator can observe.
+  SERVERS(0, 50, 50, 35, 100),
+  /// Simulated binaries, whose requests cost much more.
   BINARIES(0, 50, 50, 35, 100),
   /// A real cluster whose election timeout is at most a second.
   FAST(0, 65, 75, 35, 100),
@@ -36,7 +36,7 @@ enum Profile {
   /// system serves, which would look like an outage.
   private static final long MIN_TIMEOUT = SECOND / 2;
 
-  /// The election timeouts until there is a first leader. A real run begins with one.
+  /// The election timeouts until there is a first leader. A run of servers begins with one.
   final double warmUp;
 
   /// The percentage of phases with a slow network. On loopback, the time between a message and its

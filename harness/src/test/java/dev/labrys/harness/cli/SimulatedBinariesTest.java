@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("night-systems")
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @Timeout(900)
-final class SimulatedBinariesTest {
+final class SimulatedServersTest {
   private static final String RUN = "run store.yaml --nodes 1 --time 6s --rate 20 --faults ./plan";
 
   @TempDir private Path folder;

@@ -1,12 +1,10 @@
 package dev.labrys.simulator.api;
 
-import dev.labrys.history.record.NodeStatus;
 import dev.labrys.sdk.internal.Breakpoint;
 import dev.labrys.sdk.internal.NodeHost;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Node;
 import dev.labrys.sdk.node.Output;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -24,11 +22,6 @@ public interface Nodes extends AutoCloseable {
   default void breakAtNextStep(int node, Consumer<Debuggee> pause) {
     pause.accept(new Debuggee(Debuggee.Debugger.JDWP, ProcessHandle.current().pid()));
     Breakpoint.hit();
-  }
-
-  /// Returns the status with which a running node has recently answered, with `Feature.PROCESS`.
-  default Optional<NodeStatus> status(int node, long nowNanos) {
-    return Optional.empty();
   }
 
   /// Notes that a stopped node has lost power, with `Feature.PROCESS`.

@@ -1,5 +1,6 @@
 package dev.labrys.simulator.jvm;
 
+import java.util.stream.Collectors;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +39,24 @@ public record JavaCommand(
   /// Returns whether the first word of a command is the `java` launcher.
   public static boolean isJava(String program) {
     return program.equals("java") || program.endsWith("/java");
+  }
+
+  /// Returns this command with an entry at the start of its class path.
+  public JavaCommand preceding(Path entry) {
+    return new JavaCommand(
+        options, Stream.concat(Stream.of(entry), classPath.stream()).toList(), properties, arguments);
+  }
+
+  /// Returns the words that start this program on a JVM without verification of its classes.
+  public List<String> unverified(String java) {
+    List<String> words =
+        new ArrayList<>(List.of(java, "-XX:-PrintWarnings", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+    words.addAll(options);
+    properties.forEach((name, value) -> words.add("-D%s=%s".formatted(name, value)));
+    words.add("-cp");
+    words.add(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+    words.addAll(arguments);
+    return words;
   }
 
   /// Parses a command, and expands its class path.

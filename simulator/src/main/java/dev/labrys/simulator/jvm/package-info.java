@@ -3,7 +3,7 @@
 /// The simulator needs deterministic step functions, but a server has threads, and blocks on
 /// sockets, files and locks. The package [dev.labrys.simulator.jvm.rewrite] therefore rewrites the
 /// JDK and the program to call the runtime in `simulator/jvm/runtime` instead of the operating
-/// system. [JvmRuntime] builds that runtime, and [ServerNodes] presents the servers to the
+/// system. [JvmRuntime] builds that runtime, and [JvmProcess] presents each server to the
 /// simulator. All nodes share one child JVM, in which each has its own copy of the program's static
 /// fields.
 ///

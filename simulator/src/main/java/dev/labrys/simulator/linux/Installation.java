@@ -1,5 +1,6 @@
 package dev.labrys.simulator.linux;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -9,18 +10,23 @@ import java.util.regex.Pattern;
 
 /// The host files and settings that all simulated machines share.
 ///
-/// @param stub the folder with the built stub and its vDSO
 /// @param mounts real folders, by the paths under which programs see them. Their real paths differ
 ///   between commands or users, and would change a run
 /// @param refusedCalls the system calls that fail with `ENOSYS` if the model lacks them
 /// @param missingCalls if present, collects the other calls that the model lacks. They then fail
 ///   too, instead of ending the run
 public record Installation(
-    Path stub,
+    StubSource stub,
     SequencedMap<Path, Path> mounts,
     List<String> refusedCalls,
     Optional<Map<String, String>> missingCalls) {
-  public Installation(Path stub, SequencedMap<Path, Path> mounts, List<String> refusedCalls) {
+  /// Provides the folder with the built stub and its vDSO, when a machine starts a process.
+  @FunctionalInterface
+  public interface StubSource {
+    Path folder() throws IOException;
+  }
+
+  public Installation(StubSource stub, SequencedMap<Path, Path> mounts, List<String> refusedCalls) {
     this(stub, mounts, refusedCalls, Optional.empty());
   }
 

@@ -145,7 +145,7 @@ public final class SimProcess {
     program = Path.of(machine.installation.inside(real.toRealPath().toString()));
     descriptors.closeOnExec();
     replaceGuest();
-    Path stub = machine.installation.stub();
+    Path stub = machine.installation.stub().folder();
     words.addAll(
         0,
         Stream.of(stub.resolve("stub"), guest().mailbox(), stub.resolve("vdso.so"), real)

@@ -16,6 +16,8 @@ public record Placement(NodeId node, List<NodeId> members, Program program, Rele
   public static final int CLIENT_PORT = 7000;
   public static final int ADMIN_PORT = 6002;
 
+  static final Path TEMPLATES = Volume.MOUNT_POINT.resolve("templates");
+
   private static final int PEER_PORT = 6000;
   private static final int NAMED_PORTS = 6010;
 
@@ -36,7 +38,7 @@ public record Placement(NodeId node, List<NodeId> members, Program program, Rele
 
   @Override
   public Path templates() {
-    return Volume.MOUNT_POINT.resolve("templates");
+    return TEMPLATES;
   }
 
   @Override

@@ -1,4 +1,5 @@
-/// Connects the model of the operating system to the inputs and outputs of a simulated node.
+/// Operates simulated servers like real ones. A driver provides only their processes
+/// ([ServerProcess]).
 @NullMarked
 package dev.labrys.simulator.server;
 

@@ -1,5 +1,15 @@
 package dev.labrys.simulator.jvm;
 
+import java.util.function.Consumer;
+import java.util.HashMap;
+import java.util.HashSet;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.simulator.linux.Installation;
+import dev.labrys.cluster.Launch;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import dev.labrys.cluster.watch.Readiness;
+import dev.labrys.simulator.server.ServerProcess;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.node.Observer;
@@ -20,27 +30,102 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /// Simulated nodes that run a main class of these tests.
 final class TestCluster implements AutoCloseable {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final ChildPool POOL = build();
+  private static final Installation NO_PROGRAMS =
+      new Installation(() -> Path.of("no-stub"), new LinkedHashMap<>(), List.of());
 
   final Simulation simulation;
 
   /// What the nodes have printed, and their crashes and violations.
   final List<String> lines = new ArrayList<>();
 
-  private record Program(Durability model, List<String> arguments, List<String> crashMessages)
-      implements ServerNodes.Program {
+  /// Runs the processes without clients, and reports each exit as a crash.
+  private final class Processes implements Nodes {
+    private final ServerProcess.Driver driver;
+    private final Durability model;
+    private final Map<Integer, Running> running = new HashMap<>();
+    private final Set<Integer> powerless = new HashSet<>();
+    private Consumer<Output> outputs = _ -> {};
+
+    private record Running(ServerProcess process, long originNanos) {}
+
+    Processes(Durability model, List<String> arguments) throws IOException {
+      this.model = model;
+      this.driver =
+          JvmProcess.driver(
+              POOL.open(),
+              words -> new JavaCommand(List.of(), List.of(), Map.of("node", words.getFirst()), arguments));
+    }
+
     @Override
-    public Boot boot(int node, List<Integer> members, boolean hasLostPower) {
-      return new Boot(
-          arguments,
-          Map.of("node", "" + node),
-          Map.of(),
-          Optional.of(model).filter(_ -> hasLostPower));
+    public void step(int node, long clockNanos, Input input, Consumer<Output> sink) {
+      outputs = sink;
+      if (input instanceof Input.Start start) {
+        long originNanos = running.containsKey(node) ? running.get(node).originNanos : clockNanos;
+        ServerProcess.Startup startup =
+            new ServerProcess.Startup(
+                new ServerProcess.Platform(NO_PROGRAMS, model, Map.of(), Map.of(), Set.of()),
+                new Launch(List.of("" + node), new TreeMap<>(), new Readiness.Line("")),
+                start,
+                originNanos,
+                clockNanos - originNanos,
+                Optional.of(model).filter(_ -> powerless.remove(node)));
+        running.put(node, new Running(driver.create(startup, new Log(node)), originNanos));
+      }
+      Running own = Objects.requireNonNull(running.get(node));
+      own.process.receive(clockNanos - own.originNanos, input);
+      if (!(input instanceof Input.Stop)) {
+        own.process.run(clockNanos - own.originNanos);
+      }
+    }
+
+    @Override
+    public void losePower(int node) {
+      powerless.add(node);
+    }
+
+    @Override
+    public void close() {
+      driver.close();
+    }
+
+    private final class Log implements ServerProcess.Listener {
+      private final int node;
+      private final List<String> printed = new ArrayList<>();
+
+      Log(int node) {
+        this.node = node;
+      }
+
+      @Override
+      public void emit(Output output) {
+        outputs.accept(output);
+      }
+
+      @Override
+      public void print(String line) {
+        printed.add(line);
+        emit(new Output.Print(line));
+      }
+
+      @Override
+      public void report(byte[] events) {}
+
+      @Override
+      public void exited(int code) {
+        emit(new Output.Crash("n%d exited with code %d: %s".formatted(node, code, printed)));
+      }
+
+      @Override
+      public List<String> tail(int count) {
+        return printed;
+      }
     }
   }
 
@@ -48,7 +133,7 @@ final class TestCluster implements AutoCloseable {
       implements SimulatedSystem {}
 
   TestCluster(int size, long seed, Durability model, String... arguments) throws IOException {
-    Nodes nodes = new ServerNodes(POOL.open(), new Program(model, List.of(arguments), List.of()));
+    Nodes nodes = new Processes(model, List.of(arguments));
     simulation =
         new Simulation(
             new System(nodes, Set.of(Feature.PROCESS, Feature.UNORDERED), Map.of()),

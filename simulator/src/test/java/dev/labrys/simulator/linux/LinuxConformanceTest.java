@@ -6,7 +6,7 @@ import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.history.Seed;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
-import dev.labrys.simulator.server.NodeDevices;
+import dev.labrys.simulator.NodeDevices;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -59,7 +59,7 @@ final class LinuxConformanceTest {
         Machine machine =
             new Machine(
                 1,
-                new Installation(stub, new LinkedHashMap<>(), List.of()),
+                new Installation(() -> stub, new LinkedHashMap<>(), List.of()),
                 new Seed(seed).stream("machine"),
                 0,
                 devices)) {

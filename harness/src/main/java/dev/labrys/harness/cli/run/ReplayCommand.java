@@ -113,7 +113,7 @@ public final class ReplayCommand implements Callable<Integer> {
       names = "--hints",
       description =
           "List the functions that ran shortly before the violation, and rarely in passing runs."
-              + " Go libraries only.")
+              + " Go and Java only.")
   private boolean hints;
 
   @Option(
@@ -318,7 +318,7 @@ public final class ReplayCommand implements Callable<Integer> {
           "a debugger can't attach to a simulated binary; use --trace, and raise its log level");
     }
     if (hints && !Hints.supports(cluster)) {
-      throw CommandFailure.usage("--hints requires a simulated Go library");
+      throw CommandFailure.usage("--hints requires a simulated library in Go or Java");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import java.util.regex.Pattern;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.host.TemporaryFolders;
@@ -11,6 +12,7 @@ import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.simulator.api.SimulatedSystem;
 import dev.labrys.simulator.jvm.JavaCommand;
 import dev.labrys.simulator.jvm.JvmRuntime;
+import dev.labrys.simulator.jvm.rewrite.BlockMarker;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -45,6 +47,9 @@ final class Builds implements AutoCloseable {
 
   /// The name of [Placeholder#SOURCES].
   static final String SOURCES = "sources";
+
+  private static final String MARKED_CLASSES = "classes.jar";
+  private static final Pattern LOGGER = Pattern.compile("slf4j|log4j|logback");
 
   private final Memo<Key, Map<String, List<String>>> results = new Memo<>();
   private final Memo<List<Path>, ClassLoader> loaders = new Memo<>();
@@ -259,6 +264,37 @@ final class Builds implements AutoCloseable {
           (downloaded, built) ->
               List.of(built.getFirst() + File.pathSeparator + downloaded.getFirst()));
     }
+  }
+
+  /// Returns a command whose library reports the code that it runs, if this is a build for that.
+  /// The library consists of the folders on the class path, the jars that the build has produced,
+  /// and those that the system file lists, except loggers.
+  JavaCommand instrument(JavaCommand program, Recipe system, Settings settings) throws IOException {
+    if (!(mode instanceof BuildMode.Profile)) {
+      return program;
+    }
+    Map<String, List<String>> values = get(system, settings);
+    Path build = Path.of(Template.fillText("{build}", values));
+    Set<String> listed =
+        system.preparation().coordinates(values).stream()
+            .map(coordinates -> coordinates.split(":", -1))
+            .map(parts -> "%s-%s.jar".formatted(parts[1], parts[parts.length - 1]))
+            .filter(jar -> !LOGGER.matcher(jar).find())
+            .collect(Collectors.toSet());
+    List<Path> library =
+        program.classPath().stream()
+            .filter(entry ->
+                Files.isDirectory(entry)
+                    || build.equals(entry.getParent())
+                    || listed.contains(String.valueOf(entry.getFileName())))
+            .toList();
+    Path folder =
+        BuildCache.ofUser()
+            .computeIfAbsent(
+                "blocks",
+                fingerprint(List.of(JvmRuntime.code())) + fingerprint(library),
+                empty -> BlockMarker.mark(library, empty.resolve(MARKED_CLASSES)));
+    return program.preceding(folder.resolve(MARKED_CLASSES));
   }
 
   /// Returns the command that hosts a Java program in the simulator. The patched JDK and the

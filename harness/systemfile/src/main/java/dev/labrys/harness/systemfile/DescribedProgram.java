@@ -190,11 +190,6 @@ final class DescribedProgram
     return variables;
   }
 
-  /// Returns the known bugs whose patches did not apply to the library.
-  List<String> rejectedPatches() throws IOException {
-    return builds.rejectedPatches(file, system.options());
-  }
-
   private Map<String, List<String>> placeholders(NodeSetup setup) {
     Map<String, List<String>> placeholders = new HashMap<>();
     placeholders.put("events", List.of(setup.events().toString()));

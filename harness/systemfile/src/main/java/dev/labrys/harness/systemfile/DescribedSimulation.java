@@ -55,14 +55,15 @@ record DescribedSimulation(
         return Optional.empty();
       }
       try {
-        return Optional.of(
-                JavaCommand.parse(
-                    words.stream().filter(word -> !isEmptyArgumentFile(word)).toList()))
-            .filter(command -> command.options().isEmpty());
+        return Optional.of(parse()).filter(command -> command.options().isEmpty());
       } catch (IOException _) {
         // It has an option that only a JVM of its own can honor.
         return Optional.empty();
       }
+    }
+
+    private JavaCommand parse() throws IOException {
+      return JavaCommand.parse(words.stream().filter(word -> !isEmptyArgumentFile(word)).toList());
     }
 
     private static boolean isEmptyArgumentFile(String word) {
@@ -189,7 +190,15 @@ record DescribedSimulation(
         () ->
             builds.areBorrowed()
                 ? command.load()
-                : new ChildPool(command.words(), command.environment(), STEP_TIMEOUT));
+                : new ChildPool(instrument(command), command.environment(), STEP_TIMEOUT));
+  }
+
+  /// Returns the words of a command. Other languages than Java are instrumented by their build.
+  private List<String> instrument(Command command) throws IOException {
+    String program = command.words().getFirst();
+    return builds.mode() instanceof BuildMode.Profile && JavaCommand.isJava(program)
+        ? builds.instrument(command.parse(), file, values).unverified(program)
+        : command.words();
   }
 
   private Command command() throws IOException {

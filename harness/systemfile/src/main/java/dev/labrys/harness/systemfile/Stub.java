@@ -8,7 +8,7 @@ import dev.labrys.simulator.api.NotSimulatedException;
 import dev.labrys.simulator.jvm.JvmRuntime;
 import dev.labrys.simulator.linux.Installation;
 import dev.labrys.simulator.linux.Machine;
-import dev.labrys.simulator.server.NodeDevices;
+import dev.labrys.simulator.NodeDevices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +74,7 @@ public final class Stub {
       try (Machine machine =
           new Machine(
               1,
-              new Installation(folder, new LinkedHashMap<>(), List.of()),
+              new Installation(() -> folder, new LinkedHashMap<>(), List.of()),
               new Seed(0).stream("machine"),
               0,
               new NodeDevices(_ -> {}, _ -> {}))) {

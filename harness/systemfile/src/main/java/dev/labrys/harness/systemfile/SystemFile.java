@@ -156,15 +156,7 @@ final class SystemFile {
         throw name.error(
             "'driver: jvm' requires a 'start' that runs 'java' directly; use 'driver: binary'");
       }
-      for (Field field :
-          List.of(
-              Field.GATEWAY,
-              Field.CLIENT,
-              Field.HTTP,
-              Field.LEADER,
-              Field.TEMPLATES,
-              Field.SETUP,
-              Field.INIT)) {
+      for (Field field : List.of(Field.CLIENT, Field.INIT)) {
         if (has(fields, field)) {
           throw fields
               .required(field.key())

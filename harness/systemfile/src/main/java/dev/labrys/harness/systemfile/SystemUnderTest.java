@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.simulator.jvm.JavaCommand;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.LogPatterns;
@@ -306,8 +307,11 @@ public record SystemUnderTest(
     return sentences;
   }
 
-  /// Returns whether the simulated nodes of this system are built with Go.
-  public boolean isGoAdapter() {
-    return recipe.simulate().isPresent() && recipe.preparation().programs().containsKey("go");
+  /// Returns whether the simulated nodes of this system can be built to report the code that they run.
+  public boolean canReportCode() {
+    return recipe.simulatesJava()
+        || recipe
+            .simulate()
+            .filter(command -> JavaCommand.isJava(command.words().getFirst()) || recipe.preparation().programs().containsKey("go")).isPresent();
   }
 }

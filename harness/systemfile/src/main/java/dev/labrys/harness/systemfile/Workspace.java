@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.simulator.protocol.ChildPool;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.Program;
@@ -12,7 +13,6 @@ import dev.labrys.cluster.keyvalue.line.SocketDialer;
 import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.simulator.api.InProcessFactory;
 import dev.labrys.simulator.api.SimulatedSystem;
-import dev.labrys.simulator.jvm.JavaCommand;
 import dev.labrys.simulator.jvm.JvmRuntime;
 import dev.labrys.simulator.protocol.Adapter;
 import java.io.IOException;
@@ -31,11 +31,7 @@ import java.util.stream.Stream;
 public final class Workspace implements AutoCloseable {
   private final Builds builds;
   private final Memo<DescribedSimulation.Command, Adapter> adapters = new Memo<>();
-  private final Memo<SimulatedServers.Key, SimulatedServers.Hosts> hosts = new Memo<>();
-  private final Memo<List<Object>, SimulatedBinaries.Traits> binaries = new Memo<>();
-
-  // Expanding a class path opens every jar.
-  private final Memo<List<String>, JavaCommand> javaCommands = new Memo<>();
+  private final SimulatedServers.Shared servers = new SimulatedServers.Shared(new Memo<>(), new Memo<>());
 
   public Workspace() {
     this(new BuildMode.Ordinary());
@@ -129,25 +125,17 @@ public final class Workspace implements AutoCloseable {
       return factory.simulated(settings);
     }
     Launcher launcher = new Launcher(recipe, builds, settings, "");
-    if (recipe.simulatesBinaries()) {
+    if (recipe.simulatesServers()) {
       if (system.fallsBackToStub()) {
         builds.warn(
             "%s runs as a simulated binary, which is slower and does not repeat the runs of the patched JDK: %s"
                 .formatted(system.name(), JvmRuntime.obstacle().orElseThrow()));
       }
       launcher.check();
-      return new SimulatedBinaries(
-          system, launcher, chosen.with(settings), binaries, Optional.empty());
+      return new SimulatedServers(
+          system, launcher, chosen.with(settings), servers, Optional.empty());
     }
-    return recipe.simulatesJava()
-        ? new SimulatedServers(
-            system,
-            settings,
-            new DescribedProgram(launcher, chosen.with(settings), SocketDialer.PLAIN),
-            builds.mode(),
-            hosts,
-            javaCommands)
-        : new DescribedSimulation(recipe, settings, system.settings().perNode(), builds, adapters);
+    return new DescribedSimulation(recipe, settings, system.settings().perNode(), builds, adapters);
   }
 
   /// Returns the version of the system's library, or else the coordinates on the nodes' class path.
@@ -197,7 +185,7 @@ public final class Workspace implements AutoCloseable {
   @Override
   public void close() {
     adapters.values().forEach(Adapter::close);
-    hosts.values().forEach(host -> host.pool().close());
+    servers.traits().values().forEach(traits -> traits.jvms().ifPresent(ChildPool::close));
     builds.close();
   }
 }

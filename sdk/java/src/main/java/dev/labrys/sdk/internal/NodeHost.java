@@ -50,6 +50,7 @@ public final class NodeHost {
     } catch (RuntimeException | AssertionError | StackOverflowError e) {
       outputs.accept(Output.Crash.of(e));
     }
+    RanBlocks.report(outputs);
     if (input instanceof Input.Stop) {
       running.remove(node);
     }

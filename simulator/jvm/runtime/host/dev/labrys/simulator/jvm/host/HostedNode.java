@@ -1,6 +1,6 @@
 package dev.labrys.simulator.jvm.host;
 
-import static dev.labrys.simulator.server.NodeDevices.LOOKAHEAD_NANOS;
+import static dev.labrys.simulator.NodeDevices.LOOKAHEAD_NANOS;
 
 import dev.labrys.sdk.internal.FixSwitches;
 import dev.labrys.sdk.node.Event;
@@ -10,10 +10,13 @@ import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.jvm.Boot;
 import dev.labrys.simulator.os.Clock;
 import dev.labrys.simulator.os.Devices;
-import dev.labrys.simulator.server.LineSessions;
-import dev.labrys.simulator.server.NodeDevices;
-import dev.labrys.simulator.server.Placement;
+import dev.labrys.simulator.NodeDevices;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import jdk.internal.sim.Hardware;
@@ -25,12 +28,18 @@ final class HostedNode implements Node, Hardware {
   /// The address in the name of a hidden class, such as that of a lambda.
   private static final Pattern ADDRESS = Pattern.compile("[/.]0x[0-9a-f]{16}");
 
+  /// The time within which a block of code is reported only once. A server runs far more code in
+  /// each step than a library.
+  private static final long REPORT_NANOS = 250_000_000;
+
   private final int classes;
+  private final Map<String, Long> reportedNanos = new HashMap<>();
+  private final List<String> blocks = new ArrayList<>();
   private final NodeDevices devices =
       new NodeDevices(this::emit, events -> emit(new Output.Append(Boot.EVENTS, events)));
   private Consumer<Output> outputs;
   private Machine machine;
-  private LineSessions client;
+  private List<Integer> ports = List.of();
   private long timerNanos = Clock.NEVER;
 
   /// The time on the node's clock at which that of the machine is zero.
@@ -55,7 +64,6 @@ final class HostedNode implements Node, Hardware {
       case Input.Start _ -> {}
       case Input.Stop _ -> machine.kill();
       case Input.Message(int from, byte[] packet) -> machine.network.receive(from, packet);
-      case Input.Request(long id, byte[] line) -> client.send(id, line);
       case Input.Synced sync -> devices.complete(sync);
       case Input.Timer _ -> timerNanos = Clock.NEVER;
       default -> throw new IllegalArgumentException("unexpected input " + input);
@@ -73,6 +81,15 @@ final class HostedNode implements Node, Hardware {
       machine.scheduler.runUntil(nowNanos + LOOKAHEAD_NANOS);
     }
     machine.flush();
+    if (!blocks.isEmpty()) {
+      outputs.accept(new Output.Ran(String.join(" ", blocks)));
+      blocks.clear();
+    }
+    List<Integer> listening = machine.network.listeningPorts();
+    if (!listening.equals(ports)) {
+      ports = listening;
+      outputs.accept(new Output.Append(Boot.PORTS, Boot.encodePorts(ports)));
+    }
     if (timerNanos != machine.scheduler.nextNanos()) {
       timerNanos = machine.scheduler.nextNanos();
       outputs.accept(new Output.SetTimer(Boot.TIMER, timerNanos - nowNanos));
@@ -81,7 +98,7 @@ final class HostedNode implements Node, Hardware {
 
   private void boot(Input.Start start, long nowNanos) {
     Boot boot = Boot.fromSettings(start.settings());
-    originNanos = Boot.originNanos(start.settings());
+    originNanos = boot.originNanos();
     // The previous process may have run ahead, and clocks must not go back.
     machine =
         new Machine(start.node(), start.seed(), nowNanos + 2 * LOOKAHEAD_NANOS, classes, this);
@@ -95,7 +112,9 @@ final class HostedNode implements Node, Hardware {
         "java.class.path", System.getProperty("java.class.path").split(":", 2)[0]);
     machine.properties.putAll(boot.properties());
     machine.environment.putAll(boot.environment());
-    client = new LineSessions(machine, machine.network, Placement.CLIENT_PORT, this::emit);
+    boot.files()
+        .forEach((path, text) ->
+            machine.volume.provide(Path.of(path), text.getBytes(StandardCharsets.UTF_8)));
     machine.start(() -> ReflectionHooks.runMain(boot.arguments()));
   }
 
@@ -134,6 +153,16 @@ final class HostedNode implements Node, Hardware {
   @Override
   public boolean probe(String bug, boolean isFaulty) {
     return switches.probe(bug, isFaulty);
+  }
+
+  @Override
+  public void ran(String block) {
+    long nowNanos = machine.clock.nowNanos();
+    Long last = reportedNanos.get(block);
+    if (last == null || nowNanos - last >= REPORT_NANOS) {
+      reportedNanos.put(block, nowNanos);
+      blocks.add(block);
+    }
   }
 
   @Override

@@ -7,6 +7,7 @@ import static java.lang.constant.ConstantDescs.INIT_NAME;
 import static java.lang.constant.ConstantDescs.MTD_void;
 
 import dev.labrys.sdk.Bugs;
+import dev.labrys.sdk.internal.RanBlocks;
 import dev.labrys.simulator.jvm.rewrite.Hooks.Member;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -69,7 +70,11 @@ public final class ProgramRewriter {
   private static final Pattern DEBUG_MESSAGE = Pattern.compile("(debug|trace)\\(.*\\)V");
   private static final Pattern DEBUG_GUARD = Pattern.compile("is(Debug|Trace)Enabled\\(\\)Z");
 
-  private static final String BUGS = Bugs.class.getName().replace('.', '/');
+  static final String BUGS = Bugs.class.getName().replace('.', '/');
+
+  /// The classes of the SDK whose methods the runtime replaces, because they must reach the host.
+  private static final Set<String> REPLACED =
+      Set.of(BUGS, RanBlocks.class.getName().replace('.', '/'));
 
   private final Hooks hooks;
   private final Map<String, ClassModel> classes;
@@ -227,7 +232,7 @@ public final class ProgramRewriter {
         // The arguments of a guarded message are part of the logging.
         case InvokeInstruction call when callsLogger(call, DEBUG_GUARD) ->
             setLogging(code.with(call).dup());
-        case InvokeInstruction call when call.owner().asInternalName().equals(BUGS) ->
+        case InvokeInstruction call when REPLACED.contains(call.owner().asInternalName()) ->
             code.invokestatic(CALLS, call.name().stringValue(), call.typeSymbol());
         case InvokeInstruction call -> invoke(code, call);
         case InvokeDynamicInstruction site -> link(code, site);

@@ -27,6 +27,8 @@ public final class Inode {
   /// Whether the file has been created, resized or given new blocks since its last sync began.
   boolean hasNewLayout = true;
 
+  boolean hasUnsyncedWrites;
+
   private final TreeMap<Long, byte[]> pages = new TreeMap<>();
   private long size;
 
@@ -37,6 +39,11 @@ public final class Inode {
 
   Inode(int number) {
     this.number = number;
+  }
+
+  /// Returns whether the file has been written since its last sync ended, by any process.
+  public boolean hasUnsyncedWrites() {
+    return hasUnsyncedWrites;
   }
 
   public boolean isDirectory() {

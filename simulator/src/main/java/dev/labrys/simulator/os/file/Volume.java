@@ -327,10 +327,16 @@ public final class Volume {
       }
       case Change.Unlink unlink -> inode.entries.remove(unlink.name());
       case Change.Rename rename -> List.of(rename.from(), rename.to()).forEach(this::apply);
-      case Change.Write write -> inode.write(write.position(), write.data());
+      case Change.Write write -> {
+        inode.write(write.position(), write.data());
+        inode.hasUnsyncedWrites = true;
+      }
       case Change.Resize resize -> inode.resize(resize.size());
       case Change.Touch touch -> inode.modifiedMillis = touch.millis();
-      case Change.Replace _, Change.Sync _ -> {}
+      case Change.Sync _ ->
+          (inode.number == Change.ALL ? inodes.values() : List.of(inode))
+              .forEach(synced -> synced.hasUnsyncedWrites = false);
+      case Change.Replace _ -> {}
     }
   }
 

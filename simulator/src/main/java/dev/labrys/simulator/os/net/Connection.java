@@ -287,6 +287,6 @@ public final class Connection {
   }
 
   private boolean isRemote() {
-    return host != network.kernel.number();
+    return network.isRemote(host);
   }
 }

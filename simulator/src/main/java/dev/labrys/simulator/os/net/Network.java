@@ -8,7 +8,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,13 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /// The ports and connections of one host. Host N is named `nN`, and has the address 127.0.1.N.
+///
+/// If the programs of a host run in two processes of the simulator, each has a network. These
+/// exchange the segments on loopback as packets for the host [#SIBLING], which are never lost.
 public final class Network {
+  /// The number by which each network of a divided host knows the other.
+  public static final int SIBLING = 0;
+
   private static final int FIRST_EPHEMERAL_PORT = 32_768;
   private static final int EPHEMERAL_PORTS = 28_000;
 
@@ -29,10 +34,11 @@ public final class Network {
   private final RandomGenerator random;
   private final Map<Long, Connection> connections = new LinkedHashMap<>();
 
-  /// The remote ends whose request for a connection has been accepted.
-  private final Set<Long> accepted = new HashSet<>();
+  /// The IDs of the accepted connections, by those of their remote ends.
+  private final Map<Long, Long> accepted = new HashMap<>();
 
   private final TreeMap<Integer, List<Segment>> outbox = new TreeMap<>();
+  private Set<Integer> siblingPorts = Set.of();
   private int lastPort;
 
   public Network(Kernel kernel, RandomGenerator random) {
@@ -57,7 +63,11 @@ public final class Network {
   /// Returns the address by which another host, or this one, is seen.
   InetSocketAddress source(int host, int port) {
     return new InetSocketAddress(
-        host == kernel.number() ? InetAddress.getLoopbackAddress() : address(host), port);
+        isRemote(host) ? address(host) : InetAddress.getLoopbackAddress(), port);
+  }
+
+  boolean isRemote(int host) {
+    return host != kernel.number() && host != SIBLING;
   }
 
   int ephemeralPort() {
@@ -68,13 +78,33 @@ public final class Network {
     return port;
   }
 
+  /// Returns whether a program of this host accepts connections on a port.
   public boolean isListening(int port) {
+    return hasListener(port) || siblingPorts.contains(port);
+  }
+
+  private boolean hasListener(int port) {
     return tcpPorts.containsKey(port) && tcpPorts.get(port).isListening();
+  }
+
+  /// Returns the ports on which this network accepts connections, in order.
+  public List<Integer> listeningPorts() {
+    return tcpPorts.keySet().stream().filter(this::hasListener).sorted().toList();
+  }
+
+  /// Sets the [#listeningPorts] of the sibling.
+  public void setSiblingPorts(Set<Integer> ports) {
+    siblingPorts = ports;
   }
 
   /// Connects to a port of this host, for a client outside the program.
   public Connection connect(int port) {
-    return open(kernel.number(), ephemeralPort(), port).connect();
+    return connect(kernel.number(), ephemeralPort(), port);
+  }
+
+  Connection connect(int host, int localPort, int remotePort) {
+    boolean isSibling = host == kernel.number() && siblingPorts.contains(remotePort);
+    return open(isSibling ? SIBLING : host, localPort, remotePort).connect();
   }
 
   /// Returns two connected sockets, as for a pipe.
@@ -100,7 +130,7 @@ public final class Network {
     return List.of(first, second);
   }
 
-  Connection open(int host, int localPort, int remotePort) {
+  private Connection open(int host, int localPort, int remotePort) {
     Connection connection = new Connection(this, random.nextLong(), host, localPort, remotePort);
     connections.put(connection.id, connection);
     return connection;
@@ -119,12 +149,38 @@ public final class Network {
   public void flush() {
     while (!outbox.isEmpty()) {
       Map.Entry<Integer, List<Segment>> next = outbox.pollFirstEntry();
-      ByteBuffer packet =
-          ByteBuffer.allocate(1 + next.getValue().stream().mapToInt(Segment::size).sum());
-      packet.put((byte) kernel.number());
-      next.getValue().forEach(segment -> segment.write(packet));
-      kernel.devices().send(next.getKey(), packet.array());
+      int sender = next.getKey() == SIBLING ? SIBLING : kernel.number();
+      kernel.devices().send(next.getKey(), packet(sender, next.getValue()));
     }
+  }
+
+  private static byte[] packet(int sender, List<Segment> segments) {
+    ByteBuffer packet = ByteBuffer.allocate(1 + segments.stream().mapToInt(Segment::size).sum());
+    packet.put((byte) sender);
+    segments.forEach(segment -> segment.write(packet));
+    return packet.array();
+  }
+
+  /// Handles the segments of a packet that belong to this network's connections, and returns the
+  /// packet for the sibling.
+  public byte[] receiveOwn(int host, byte[] packet) {
+    if (packet.length == 0) {
+      receive(host, packet);
+    }
+    if (packet.length == 0 || connections.values().stream().noneMatch(each -> each.host == host)) {
+      return packet;
+    }
+    ByteBuffer in = ByteBuffer.wrap(packet);
+    int sender = in.get();
+    List<Segment> own = new ArrayList<>();
+    List<Segment> others = new ArrayList<>();
+    while (in.hasRemaining()) {
+      Segment segment = Segment.read(in);
+      long end = sender == kernel.number() ? segment.from() : segment.to();
+      (connections.containsKey(end) ? own : others).add(segment);
+    }
+    receive(host, packet(sender, own));
+    return packet(sender, others);
   }
 
   /// Handles a packet. A host whose process was killed sends an empty one, and then returns all
@@ -147,15 +203,19 @@ public final class Network {
   }
 
   private void deliver(int host, Segment segment) {
-    Connection connection = connections.get(segment.to());
+    // A client in the sibling may write before it learns that its connection has been accepted.
+    Connection connection =
+        connections.get(
+            host == SIBLING ? accepted.getOrDefault(segment.from(), segment.to()) : segment.to());
     if (segment.kind() == Segment.Kind.DATAGRAM) {
       if (udpPorts.containsKey(segment.toPort())) {
         udpPorts.get(segment.toPort()).arrive(host, segment);
       }
-    } else if (segment.kind() == Segment.Kind.CONNECT && isListening(segment.toPort())) {
-      if (accepted.add(segment.from())) {
-        Objects.requireNonNull(tcpPorts.get(segment.toPort()))
-            .admit(open(host, segment.toPort(), segment.fromPort()), segment);
+    } else if (segment.kind() == Segment.Kind.CONNECT && hasListener(segment.toPort())) {
+      if (!accepted.containsKey(segment.from())) {
+        Connection opened = open(host, segment.toPort(), segment.fromPort());
+        accepted.put(segment.from(), opened.id);
+        Objects.requireNonNull(tcpPorts.get(segment.toPort())).admit(opened, segment);
       }
     } else if (connection != null && connection.expects(segment)) {
       connection.receive(segment);

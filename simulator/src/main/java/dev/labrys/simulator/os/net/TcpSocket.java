@@ -65,7 +65,7 @@ public final class TcpSocket extends Endpoint {
   @Override
   public void connect(InetAddress address, int port) throws IOException {
     super.connect(address, port);
-    use(network.open(network.host(address), local.getPort(), port).connect());
+    use(network.connect(network.host(address), local.getPort(), port));
   }
 
   private void use(Connection opened) {

@@ -1,5 +1,6 @@
 package dev.labrys.checker.run.crash;
 
+import java.util.List;
 import dev.labrys.history.record.Shortage;
 import java.util.Locale;
 import java.util.Optional;
@@ -41,6 +42,12 @@ public final class CrashPatterns {
   private static final Pattern ERROR =
       Pattern.compile("^\\W*[Ee]rror\\b|\\b(ERROR|ERR|FTL)\\b|\\blevel\"?[=:]\\s*\"?error\\b");
 
+  /// Matches the lines of a Java stack trace after the first.
+  private static final Pattern WITHIN_TRACE = Pattern.compile("(\\s+(at |\\.{3} \\d)|\\s*(Caused by|Suppressed): ).*");
+
+  /// The lines that may follow a stack trace that explains an exit.
+  private static final int MAX_LINES_AFTER_TRACE = 3;
+
   private CrashPatterns() {}
 
   /// Returns the output from the last crash message onward, or its tail if there is none. Control
@@ -62,6 +69,24 @@ public final class CrashPatterns {
         .limit(MAX_EPILOGUE_LINES + 1)
         .filter(ERROR.asPredicate())
         .findFirst();
+  }
+
+  /// Returns the Java stack trace with which a process has probably exited, if it has printed no
+  /// crash message.
+  static Optional<String> finalTrace(String output) {
+    List<String> lines = output.lines().toList();
+    int end = lines.size();
+    while (end > 0 && !WITHIN_TRACE.matcher(lines.get(end - 1)).matches()) {
+      end--;
+    }
+    if (end == 0 || lines.size() - end > MAX_LINES_AFTER_TRACE || isCrash(output)) {
+      return Optional.empty();
+    }
+    int start = end - 1;
+    while (start > 0 && WITHIN_TRACE.matcher(lines.get(start)).matches()) {
+      start--;
+    }
+    return Optional.of(String.join("\n", lines.subList(start, end)));
   }
 
   /// Returns whether the output contains a crash message.

@@ -1,5 +1,6 @@
 package dev.labrys.checker.run.crash;
 
+import java.util.Optional;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.MatchResult;
@@ -54,6 +55,10 @@ public final class CrashPlace {
     String excerpt = CrashPatterns.excerpt(output).strip();
     if (CrashPatterns.isCrash(excerpt)) {
       return of(excerpt);
+    }
+    Optional<String> trace = CrashPatterns.finalTrace(excerpt);
+    if (trace.isPresent()) {
+      return of(trace.get());
     }
     Matcher frame = FRAME.matcher(excerpt);
     if (!frame.find()) {

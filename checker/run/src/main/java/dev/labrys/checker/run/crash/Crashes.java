@@ -57,6 +57,15 @@ public final class Crashes {
     return new Crashes(events).check();
   }
 
+  /// Returns the violations of a run that is in progress, unless the next start of a node will show
+  /// whether its crash is a failed restart.
+  public static List<Violation> certain(RunEvents events) {
+    List<Timed<Entry.Exited>> exits = events.all(Entry.Exited.class);
+    return exits.stream().anyMatch(new FailedRestarts(events, exits)::mayBegin)
+        ? List.of()
+        : CheckResult.violations(check(events));
+  }
+
   /// Returns the violation for a panic, unless a fault excuses the panic.
   public static Violation violation(Timed<Entry.Panicked> panic) {
     String node = panic.entry().node();
@@ -301,21 +310,21 @@ public final class Crashes {
 
   /// Returns the causes of a Java exception as further lines of evidence.
   static String causes(String output) {
-    return CAUSE
-        .matcher(output)
+    return CAUSE.matcher(CrashPatterns.finalTrace(output).orElse(output))
         .results()
         .map(cause -> "\n" + cause.group().replace("\t", ""))
         .collect(Collectors.joining());
   }
 
-  /// Shortens output to a single line. The cause of a crash is at the start of the output, or at
+  /// Shortens output to a single line. The cause of a crash is at the start of its message, or at
   /// the end for a Python traceback; the cause of any other exit is at the end.
   public static String toSingleLine(String output) {
-    String line = output.strip().replaceAll("\\s+", " ");
+    Optional<String> trace = CrashPatterns.finalTrace(output);
+    String line = trace.orElse(output).strip().replaceAll("\\s+", " ");
     if (line.length() <= MAX_LINE_LENGTH) {
       return line;
     }
-    int head = CrashPatterns.isCrash(output) ? MAX_LINE_LENGTH * 2 / 3 : 0;
+    int head = trace.isPresent() || CrashPatterns.isCrash(output) ? MAX_LINE_LENGTH * 2 / 3 : 0;
     return line.substring(0, head) + "..." + line.substring(line.length() - MAX_LINE_LENGTH + head);
   }
 }

@@ -55,6 +55,15 @@ final class FailedRestarts {
     return failure != null && nanos >= failure.fromNanos();
   }
 
+  /// Returns whether an exit has ended a restart, so that one more makes it a failed restart.
+  boolean mayBegin(Timed<Entry.Exited> exited) {
+    String node = exited.entry().node();
+    return !covers(node, exited.nanos())
+        && lastRestart(node, exited.nanos())
+            .filter(cause -> !hasServed(node, restartNanos(cause, node), exited.nanos()))
+            .isPresent();
+  }
+
   private static List<List<Timed<Entry.Exited>>> consecutive(List<Timed<Entry.Exited>> exits) {
     List<List<Timed<Entry.Exited>>> all = new ArrayList<>();
     Map<String, List<Timed<Entry.Exited>>> current = new HashMap<>();
@@ -82,17 +91,20 @@ final class FailedRestarts {
   private Optional<Failure> failure(List<Timed<Entry.Exited>> series) {
     String node = series.getFirst().entry().node();
     long firstNanos = series.getFirst().nanos();
-    return events.faults().stream()
-        .filter(fault ->
-            fault.wasStarted() && fault.targets(node) && restartNanos(fault, node) <= firstNanos)
-        .max(Comparator.comparingLong(fault -> restartNanos(fault, node)))
-        .map(cause -> {
+    return lastRestart(node, firstNanos).map(cause -> {
           long restartNanos = restartNanos(cause, node);
           // If the node served after its restart, its first exit is a crash of its own.
           long fromNanos =
               hasServed(node, restartNanos, firstNanos) ? series.get(1).nanos() : restartNanos;
           return new Failure(cause, fromNanos, series);
         });
+  }
+
+  private Optional<RecordedFault> lastRestart(String node, long nanos) {
+    return events.faults().stream()
+        .filter(fault ->
+            fault.wasStarted() && fault.targets(node) && restartNanos(fault, node) <= nanos)
+        .max(Comparator.comparingLong(fault -> restartNanos(fault, node)));
   }
 
   /// Returns the time at which `fault` restarted `node`, or [RecordedFault#NEVER].

@@ -1,5 +1,7 @@
 package dev.labrys.checker.run.liveness;
 
+import java.util.List;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.NodeState;
@@ -86,6 +88,13 @@ public final class LivenessWatch {
       HostStalls stalls = new HostStalls(events);
       violated = debts(nanos).filter(debt -> debt.proof(stalls).isPresent()).findFirst();
     }
+  }
+
+  /// Returns the first violation that the observations prove, without its evidence.
+  public Optional<Violation> violation() {
+    return violated
+        .map(debt -> debt.obligation.kind())
+        .map(kind -> new Violation(kind.property, kind.violation, List.of(), nowNanos, ""));
   }
 
   /// Returns for how long the current window has lasted; 0 if there is none.

@@ -17,11 +17,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 
-/// Watches the first starts of a simulated binary, and explains why one fails.
+/// Watches the first starts of a simulated server, and explains why one fails.
 public final class StartProbe implements Observer {
   private static final int MAX_LOG_LENGTH = 16 << 20;
 
   private final String system;
+  private final String guide;
   private final Map<String, String> missingCalls = new TreeMap<>();
   private final Map<Integer, StringBuilder> logs = new TreeMap<>();
   private final CRC32 checksum = new CRC32();
@@ -32,7 +33,9 @@ public final class StartProbe implements Observer {
     void perform(Observer observer) throws IOException;
   }
 
-  public StartProbe(String system) {
+  /// @param guide the file name of the how-to guide for the driver
+  public StartProbe(String system, String guide) {
+    this.guide = guide;
     this.system = system;
   }
 
@@ -67,8 +70,8 @@ public final class StartProbe implements Observer {
       return checksum.getValue();
     }
     throw new SystemMissingException(
-        "%s does not start in simulation (see docs/how-to/binaries.md): %s%nThe logs of the nodes are in %s"
-            .formatted(system, String.join("\n", problems), saveLogs()));
+        "%s does not start in simulation (see docs/how-to/%s): %s%nThe logs of the nodes are in %s"
+            .formatted(system, guide, String.join("\n", problems), saveLogs()));
   }
 
   /// Replaces the logs of the previous failure. No run exists yet that could keep them.

@@ -1,4 +1,4 @@
-package dev.labrys.simulator.binary;
+package dev.labrys.simulator.server;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Program;
@@ -8,8 +8,6 @@ import dev.labrys.history.record.FailureReason;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.SimNode;
 import dev.labrys.simulator.Simulation;
-import dev.labrys.simulator.server.Placement;
-import dev.labrys.simulator.server.Sessions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -20,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Connects clients to simulated nodes. The port of an address is the number of the node.
-record SimDialer(Simulation simulation, BinaryNodes nodes, Fibers ticker) implements Dialer {
+record SimDialer(Simulation simulation, ServerNodes nodes, Fibers ticker) implements Dialer {
   private static final String CLIENTS = "clients";
   private static final Duration REFUSAL_TIME = Duration.ofMillis(1);
 
@@ -129,7 +127,7 @@ record SimDialer(Simulation simulation, BinaryNodes nodes, Fibers ticker) implem
           0,
           () -> {
             if (!server.stopped.isDone()) {
-              node.enqueue(server.task(_ -> lines.close()));
+              node.enqueue(server.task(lines::close));
             }
           });
     }

@@ -1,4 +1,4 @@
-package dev.labrys.simulator.binary;
+package dev.labrys.simulator.server;
 
 import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.Timeline;

@@ -1,14 +1,13 @@
-package dev.labrys.simulator.binary;
+package dev.labrys.simulator.server;
 
+import dev.labrys.simulator.api.Debuggee;
+import java.util.Optional;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.api.Nodes;
 import dev.labrys.simulator.linux.FileView;
-import dev.labrys.simulator.linux.Installation;
-import dev.labrys.simulator.linux.ProcessorPin;
 import dev.labrys.simulator.os.file.Durability;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,11 +22,10 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The machines of one run, as step functions. A [BinaryCluster] says what they run.
-public final class BinaryNodes implements Nodes {
-  final Platform platform;
-
-  private final ProcessorPin pin = new ProcessorPin();
+/// The machines of one run, as step functions. A [ServerCluster] says what they run.
+public final class ServerNodes implements Nodes {
+  private final ServerProcess.Platform platform;
+  private final ServerProcess.Driver driver;
   private final Map<Integer, Server> servers = new TreeMap<>();
   private final Set<Integer> powerless = new HashSet<>();
 
@@ -37,20 +35,9 @@ public final class BinaryNodes implements Nodes {
 
   private @Nullable IntFunction<Server.Setup> launcher;
 
-  /// What all machines have in common.
-  ///
-  /// @param environment the variables that every process inherits
-  /// @param files the text of further system files
-  /// @param harmlessGaps the gaps in the model with which the system is known to start
-  public record Platform(
-      Installation installation,
-      Durability fileSystem,
-      Map<String, String> environment,
-      Map<Path, String> files,
-      Set<String> harmlessGaps) {}
-
-  public BinaryNodes(Platform platform) {
+  public ServerNodes(ServerProcess.Platform platform, ServerProcess.Driver driver) {
     this.platform = platform;
+    this.driver = driver;
   }
 
   void launchWith(IntFunction<Server.Setup> setups) {
@@ -64,20 +51,25 @@ public final class BinaryNodes implements Nodes {
 
   @Override
   public void step(int node, long clockNanos, Input input, Consumer<Output> outputs) {
-    long nowNanos = clockNanos - origins.computeIfAbsent(node, _ -> clockNanos);
+    long originNanos = origins.computeIfAbsent(node, _ -> clockNanos);
+    long nowNanos = clockNanos - originNanos;
     if (input instanceof Input.Start start) {
-      servers.put(
-          node,
-          new Server(
-              platform,
-              Objects.requireNonNull(launcher).apply(node),
-              start,
-              nowNanos,
-              powerless.remove(node)));
+      Server.Setup setup = Objects.requireNonNull(launcher).apply(node);
+      Optional<Durability> powerLoss =
+          powerless.remove(node) ? Optional.of(platform.fileSystem()) : Optional.empty();
+      ServerProcess.Startup startup =
+          new ServerProcess.Startup(
+              platform, setup.launch(), start, originNanos, nowNanos, powerLoss);
+      servers.put(node, new Server(driver, startup, setup));
     }
     if (servers.containsKey(node)) {
       server(node).step(nowNanos, input, outputs);
     }
+  }
+
+  @Override
+  public void breakAtNextStep(int node, Consumer<Debuggee> pause) {
+    driver.breakAtNextStep(node, pause);
   }
 
   @Override
@@ -99,7 +91,7 @@ public final class BinaryNodes implements Nodes {
 
   @Override
   public void close() {
-    try (pin) {
+    try (driver) {
       servers.values().forEach(server -> server.machine.close());
     }
   }

@@ -1,5 +1,8 @@
-package dev.labrys.simulator.binary;
+package dev.labrys.simulator.server;
 
+import dev.labrys.sdk.node.Output;
+import dev.labrys.history.record.node.Situation;
+import dev.labrys.cluster.Tactic;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
@@ -21,13 +24,13 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.UnexpectedExit;
+import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.simulator.CrashPoints;
 import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.SimNode;
 import dev.labrys.simulator.Simulation;
 import dev.labrys.simulator.linux.SimProcess;
-import dev.labrys.simulator.server.Placement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +53,7 @@ import java.util.stream.Stream;
 
 /// Simulated machines that are operated like real ones. Methods that wait do so in virtual time, on
 /// the [#fibers].
-public final class BinaryCluster
+public final class ServerCluster
     implements Rejoins.Host,
         Cluster.Addressable,
         Cluster.Leadership,
@@ -60,6 +63,7 @@ public final class BinaryCluster
         Cluster.Supervised,
         Cluster.Storage,
         Cluster.Triggers,
+        Cluster.Stepping,
         Cluster.AbortableStart {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(100);
@@ -68,8 +72,8 @@ public final class BinaryCluster
 
   private final Simulation simulation;
   private final SimCluster hardware;
-  private final BinarySystem system;
-  private final BinaryNodes machines;
+  private final ServerSystem system;
+  private final ServerNodes machines;
   private final Fibers fibers;
   private final Program program;
   private final Capabilities capabilities;
@@ -78,13 +82,13 @@ public final class BinaryCluster
   private BiConsumer<NodeId, Release> onReleaseChange = (_, _) -> {};
   private Set<NodeId> requestedMembers = Set.of();
 
-  public BinaryCluster(Simulation simulation, SimCluster hardware, BinarySystem system)
+  public ServerCluster(Simulation simulation, SimCluster hardware, ServerSystem system)
       throws IOException {
     this.simulation = simulation;
     this.hardware = hardware;
     this.system = system;
     this.capabilities = system.capabilities();
-    this.machines = (BinaryNodes) simulation.processes().orElseThrow();
+    this.machines = (ServerNodes) simulation.processes().orElseThrow();
     this.fibers = new Fibers(simulation);
     this.program = system.program(new SimDialer(simulation, machines, fibers));
     this.rejoins = new Rejoins(program);
@@ -96,10 +100,6 @@ public final class BinaryCluster
   public static Capabilities capabilities(Program program, Set<Feature> features) {
     Capabilities all =
         SimCluster.capabilities(features)
-            .with(Capability.STALL_THREADS)
-            .probed(
-                Set.of(Capability.OBSERVE_STEPS, Capability.CLASSIFY_MESSAGES),
-                Optional.of("the simulator sees only the packets of a binary"))
             .probed(
                 Set.of(Capability.DAMAGE_FILES, Capability.SHIFT_CLOCK),
                 Optional.of("this needs processes or containers"));
@@ -194,16 +194,15 @@ public final class BinaryCluster
   @Override
   public void setConditions(NodeId id, NodeConditions conditions) throws IOException {
     conditions.require(capabilities);
-    // The timers of the kernel and of the gateway keep running.
+    // If the driver can stall threads, the timers of the kernel and of the gateway keep running.
     hardware.setConditions(
-        id, conditions.with(NodeConditions.Timers.drifting(conditions.timers().driftMillionths())));
+        id, capabilities.has(Capability.STALL_THREADS) ? conditions.with(NodeConditions.Timers.drifting(conditions.timers().driftMillionths())) : conditions);
     member(id).conditions = conditions;
     member(id).applyStall();
   }
 
   @Override
   public boolean members(SortedSet<NodeId> wanted, SortedSet<NodeId> learners) throws IOException {
-
     if (!wanted.equals(requestedMembers)) {
       requestedMembers = Set.copyOf(wanted);
       hardware.crashPoints().begin(CrashPoints.Activity.MEMBERSHIP_CHANGE);
@@ -228,6 +227,9 @@ public final class BinaryCluster
   @Override
   public void transfer(NodeId id) throws IOException {
     capabilities.require(Capability.TRANSFER_LEADERSHIP);
+    if (capabilities.has(Capability.OBSERVE_STEPS)) {
+leader().ifPresent(leader -> hardware.reportHandover(leader, id));
+}
     program.as(Program.Admin.class).transfer(List.copyOf(members), id);
   }
 
@@ -325,6 +327,26 @@ public final class BinaryCluster
   }
 
   @Override
+  public void setTactics(List<Tactic> tactics) {
+    hardware.setTactics(tactics);
+  }
+
+  @Override
+  public void afterNext(Optional<Situation> situation, BiConsumer<NodeId, NodeId> listener) {
+    hardware.afterNext(situation, listener);
+  }
+
+  @Override
+  public void campaign(NodeId id) {
+    capabilities.require(Capability.START_ELECTIONS);
+  }
+
+  @Override
+  public boolean owesReplies() {
+    return false;
+  }
+
+  @Override
   public void onTriggeredCrash(Consumer<NodeId> listener) {
     hardware.onTriggeredCrash(listener);
   }
@@ -366,6 +388,7 @@ public final class BinaryCluster
     private boolean isJoining;
     private boolean hasLoggedCrash;
     private Optional<NodeStatus> status = Optional.empty();
+    private Optional<Event.State> estimated = Optional.empty();
     private long statusExpiryNanos;
 
     Member(SimNode node) {
@@ -381,6 +404,7 @@ public final class BinaryCluster
       expectsExit = rejoins.isAbsent(id());
       hasLoggedCrash = false;
       statusExpiryNanos = 0;
+      estimated = Optional.empty();
       long life = node.incarnation();
       // The outputs before these events may trigger a crash, and then they never happen.
       Consumer<Runnable> afterStep =
@@ -393,7 +417,6 @@ public final class BinaryCluster
                     }
                   });
       return new Server.Setup(
-          placement(),
           program.launch(placement()),
           program.as(Program.Portable.class).gateway(placement(), Server.GATEWAY),
           line -> {
@@ -412,14 +435,37 @@ public final class BinaryCluster
       return machines.server(node.number());
     }
 
+    private String tail(int lines) {
+      return String.join("\n", server().tail(lines));
+    }
+
     /// Reuses a recent answer, because a plan that waits for a leader asks every few milliseconds.
     Optional<NodeStatus> status(Duration timeout) {
       if (fibers.nanos() >= statusExpiryNanos) {
         Server asked = server();
         status = program.status(this, timeout).filter(_ -> !asked.stopped.isDone());
         statusExpiryNanos = fibers.nanos() + pollInterval().toNanos() / 2;
+        if (capabilities.has(Capability.OBSERVE_STEPS)
+            && !asked.events.features().contains(Feature.STATE)) {
+          status.ifPresent(this::estimate);
+        }
       }
       return status;
+    }
+
+    /// Shows the simulator's observers the role and the term of a server that has no such events.
+    private void estimate(NodeStatus reported) {
+      Event.State state =
+          new Event.State(
+              reported.term(),
+              Event.State.UNKNOWN_VOTE,
+              reported.isLeader() ? Event.Role.LEADER : Event.Role.FOLLOWER,
+              Event.State.UNKNOWN_COMMIT);
+      if (!estimated.equals(Optional.of(state))) {
+        estimated = Optional.of(state);
+        Server server = server();
+        node.enqueue(server.task(() -> server.emit(new Output.Estimate(state))));
+      }
     }
 
     private void logCrash(String line) {
@@ -437,7 +483,7 @@ public final class BinaryCluster
             new UnexpectedExit(
                 OptionalInt.of(code),
                 false,
-                server().tail(Integer.MAX_VALUE),
+                tail(Integer.MAX_VALUE),
                 node.incarnation() + 1));
       }
       node.kill();
@@ -458,23 +504,24 @@ public final class BinaryCluster
                           ? "did not start within "
                               + Durations.format(runbook().timeout().toNanos())
                           : "exited during startup",
-                      server().tail(QUOTED_LINES)));
+                      tail(QUOTED_LINES)));
         }
       }
     }
 
     void terminate() {
       expectsExit = true;
-      node.enqueue(server().task(process -> process.signal(SimProcess.SIGTERM)));
+      node.enqueue(server().task(server().process::terminate));
       node.resume();
       fibers.await(server().stopped, fibers.nanos() + STOP_TIMEOUT.toNanos());
     }
 
     void applyStall() {
       NodeConditions.Stall next = conditions.timers().stall();
-      if (next != stall && node.isUp()) {
+      if (next != stall && node.isUp() && capabilities.has(Capability.STALL_THREADS)) {
         stall = next;
-        node.enqueue(server().task(process -> process.stall(next)));
+        ServerProcess process = server().process;
+node.enqueue(server().task(() -> process.stall(next)));
       }
     }
 
@@ -489,11 +536,11 @@ public final class BinaryCluster
       CompletableFuture<SimProcess> started = new CompletableFuture<>();
       CompletableFuture<Integer> code = started.thenCompose(SimProcess::onExit);
       Server server = server();
-      node.enqueue(server.task(_ -> started.complete(server.execute(words, output::add))));
+      node.enqueue(server.task(() -> started.complete(server.execute(words, output::add))));
       if (!fibers.await(
               CompletableFuture.anyOf(code, server.stopped), fibers.nanos() + timeout.toNanos())
           && !server.stopped.isDone()) {
-        node.enqueue(server.task(_ -> started.join().signal(SimProcess.SIGKILL)));
+        node.enqueue(server.task(() -> started.join().signal(SimProcess.SIGKILL)));
       }
       if (code.getNow(1) != 0) {
         throw new IOException(

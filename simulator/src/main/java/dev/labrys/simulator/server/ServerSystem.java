@@ -1,5 +1,6 @@
-package dev.labrys.simulator.binary;
+package dev.labrys.simulator.server;
 
+import java.util.Optional;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.keyvalue.line.Dialer;
@@ -7,8 +8,8 @@ import dev.labrys.simulator.api.SimulatedSystem;
 import java.io.IOException;
 import java.time.Duration;
 
-/// A system whose `start` command runs on the simulated Linux.
-public interface BinarySystem extends SimulatedSystem {
+/// A system whose `start` command runs on a simulated operating system.
+public interface ServerSystem extends SimulatedSystem {
   /// Returns the program for one run, whose requests go through `dialer`.
   Program program(Dialer dialer);
 
@@ -19,6 +20,6 @@ public interface BinarySystem extends SimulatedSystem {
 
   boolean reportsStatus();
 
-  /// Returns the release of the system, and the hashes of its binaries.
-  String version() throws IOException;
+  /// Returns the release of the system and the hashes of its binaries, unless it is a Java program.
+  Optional<String> version() throws IOException;
 }

@@ -1,4 +1,4 @@
-package dev.labrys.simulator.server;
+package dev.labrys.simulator;
 
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;

@@ -1,24 +1,16 @@
-package dev.labrys.simulator.binary;
+package dev.labrys.simulator.server;
 
-import static dev.labrys.simulator.server.NodeDevices.LOOKAHEAD_NANOS;
+import static dev.labrys.simulator.NodeDevices.LOOKAHEAD_NANOS;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.watch.Readiness;
-import dev.labrys.history.Seed;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Node;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.linux.Machine;
 import dev.labrys.simulator.linux.SimProcess;
 import dev.labrys.simulator.os.Clock;
-import dev.labrys.simulator.server.EventLines;
-import dev.labrys.simulator.server.LineSessions;
-import dev.labrys.simulator.server.NodeDevices;
-import dev.labrys.simulator.server.Placement;
-import dev.labrys.simulator.server.Sessions;
-import dev.labrys.simulator.server.SingleRequest;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -31,12 +23,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
-/// One incarnation of a node, with its server and gateway processes.
-final class Server implements Node {
+/// One incarnation of a node: its server, its gateway, and the connections of its clients.
+final class Server implements Node, ServerProcess.Listener {
   static final Address GATEWAY = new Address("127.0.0.1", 7100);
 
   private static final int TIMER = 0;
@@ -45,21 +35,8 @@ final class Server implements Node {
   private static final int TASK_TIMER = 1;
 
   private static final int TAIL_LINES = 400;
-  private static final int MAX_QUOTED = 5;
 
-  /// The time between the first starts of nodes. Some servers wait for each other if they start
-  /// together.
-  private static final long STAGGER_NANOS = 20_000_000;
-
-  /// The time in which a gap in the model may have caused an exit.
-  private static final long GAP_NANOS = 1_000_000_000;
-
-  /// The head start of the kernel and the gateway after a pause. On a real machine they keep
-  /// running, so the server finds all messages and requests at once.
-  private static final long RESUME_NANOS = 20_000_000;
-
-  private static final long[] MAX_PREEMPTION_NANOS = {500_000, 500_000, 20_000_000};
-
+  final ServerProcess process;
   final Machine machine;
   final EventLines events = new EventLines();
 
@@ -69,18 +46,13 @@ final class Server implements Node {
 
   final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
 
-  private final BinaryNodes.Platform platform;
+  private final ServerProcess.Startup startup;
   private final Setup setup;
-  private final NodeDevices devices =
-      new NodeDevices(this::emit, data -> events.append(data, this::emit));
-  private final RandomGenerator random;
-  private final boolean hasLostPower;
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private final Map<Long, Sessions> routes = new HashMap<>();
   private final Deque<String> tail = new ArrayDeque<>();
 
   private Consumer<Output> outputs = _ -> {};
-  private Optional<SimProcess> process = Optional.empty();
   private Optional<Pattern> watched = Optional.empty();
   private Optional<String> lastWatchedLine = Optional.empty();
   private boolean hasReadyLine;
@@ -92,27 +64,16 @@ final class Server implements Node {
   /// @param onLine receives each line that the server prints
   /// @param onExit receives its exit code
   record Setup(
-      Placement placement,
       Launch launch,
       Optional<List<String>> gateway,
       Consumer<String> onLine,
       IntConsumer onExit) {}
 
-  Server(
-      BinaryNodes.Platform platform,
-      Setup setup,
-      Input.Start start,
-      long nowNanos,
-      boolean hasLostPower) {
-    this.platform = platform;
+  Server(ServerProcess.Driver driver, ServerProcess.Startup startup, Setup setup) {
+    this.startup = startup;
     this.setup = setup;
-    this.hasLostPower = hasLostPower;
-    this.random = new Seed(start.seed()).stream("machine");
-
-    // The previous process may have run ahead, and clocks must not go back.
-    long bootNanos =
-        nowNanos + 2 * LOOKAHEAD_NANOS + (nowNanos == 0 ? (start.node() - 1) * STAGGER_NANOS : 0);
-    this.machine = new Machine(start.node(), platform.installation(), random, bootNanos, devices);
+    this.process = driver.create(startup, this);
+    this.machine = process.machine();
   }
 
   @Override
@@ -120,66 +81,37 @@ final class Server implements Node {
     outputs = sink;
     machine.clock().advanceTo(nowNanos);
     if (timerNanos < nowNanos - LOOKAHEAD_NANOS) {
-      process.ifPresent(server -> server.suspend(RESUME_NANOS));
+      process.resume();
     }
     switch (input) {
-      case Input.Start start -> boot(start);
-      case Input.Message(int from, byte[] packet) -> machine.network.receive(from, packet);
       case Input.Request(long id, byte[] line) ->
           Objects.requireNonNull(routes.remove(id)).send(id, line);
-      case Input.Synced sync -> devices.complete(sync);
       case Input.Timer(int id) when id == TASK_TIMER -> tasks.remove().run();
-      case Input.Timer _ -> timerNanos = Clock.NEVER;
+      case Input.Timer(int id) when id == TIMER -> timerNanos = Clock.NEVER;
       case Input.Stop _ -> {
-        machine.close();
         ready.complete(false);
         stopped.complete(true);
+        process.receive(nowNanos, input);
         return;
       }
-      default -> throw new IllegalArgumentException("unexpected input " + input);
+      default -> process.receive(nowNanos, input);
     }
-    long nextNanos = runUntil(nowNanos + LOOKAHEAD_NANOS);
+    long nextNanos = run(nowNanos);
     if (nextNanos != timerNanos) {
       timerNanos = nextNanos;
       emit(new Output.SetTimer(TIMER, nextNanos - nowNanos));
     }
   }
 
-  private void boot(Input.Start start) {
-    devices.mount(
-        machine.volume,
-        start,
-        Optional.of(platform.fileSystem()).filter(_ -> hasLostPower),
-        random);
-    Map<Path, String> files = new HashMap<>(platform.files());
-    setup
-        .launch()
-        .files()
-        .forEach((name, text) -> files.put(setup.placement().templates().resolve(name), text));
-    machine.files.provide(setup.placement().nodes().size(), files);
-    SimProcess server = execute(setup.launch().command(), this::print);
-    server.preemptFor(MAX_PREEMPTION_NANOS[random.nextInt(MAX_PREEMPTION_NANOS.length)]);
-    CompletableFuture<Void> _ = server.onExit().thenAccept(this::exited);
-    process = Optional.of(server);
-  }
-
   /// Starts a command with the environment of the server.
   SimProcess execute(List<String> command, Consumer<String> output) {
-    Map<String, String> environment = new HashMap<>(platform.environment());
-    environment.putAll(setup.launch().environment());
-    // The user's own PATH differs between shells, and would change the run.
-    environment.computeIfPresent(
-        "PATH",
-        (name, path) ->
-            path.replace(
-                System.getenv(name), Objects.requireNonNull(platform.environment().get(name))));
-    return machine.start(command, environment, output);
+    return machine.start(command, startup.environment(), output);
   }
 
-  private long runUntil(long limitNanos) {
-    long nextNanos = machine.runUntil(limitNanos);
+  private long run(long nowNanos) {
+    long nextNanos = process.run(nowNanos);
     for (String gap : machine.files.takeNewGaps()) {
-      if (!platform.harmlessGaps().contains(gap)) {
+      if (!startup.platform().harmlessGaps().contains(gap)) {
         emit(new Output.Print("labrys: %s is not simulated".formatted(gap)));
       }
     }
@@ -189,7 +121,7 @@ final class Server implements Node {
         ready.complete(true);
       } else if (!hasStartedGateway) {
         startGateway(setup.gateway().get());
-        return runUntil(limitNanos);
+        return run(nowNanos);
       }
     }
     return nextNanos;
@@ -202,7 +134,7 @@ final class Server implements Node {
         machine
             .start(
                 command,
-                platform.environment(),
+ startup.platform().environment(),
                 line -> {
                   last.set(line);
                   emit(new Output.Print("gateway: " + line));
@@ -219,7 +151,8 @@ final class Server implements Node {
     return machine.network.isListening(Placement.CLIENT_PORT);
   }
 
-  private void print(String line) {
+  @Override
+  public void print(String line) {
     if (tail.size() == TAIL_LINES) {
       tail.remove();
     }
@@ -235,29 +168,19 @@ final class Server implements Node {
     }
   }
 
-  private void exited(int code) {
-    List<String> gaps =
-        machine.files.gaps().entrySet().stream()
-            .filter(gap ->
-                gap.getValue() > machine.clock().nowNanos() - GAP_NANOS
-                    && !platform.harmlessGaps().contains(gap.getKey()))
-            .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-            .limit(MAX_QUOTED)
-            .map(Map.Entry::getKey)
-            .toList();
-    if (gaps.isEmpty()) {
-      setup.onExit().accept(code);
-    } else {
-      emit(
-          new Output.Abort(
-              "n%d exited with code %d. Its last output:\n%s\nIf that does not explain it: the simulation had just refused %s. Supply a missing file in the field 'simulated-files', list a call that the server can do without in 'refused-calls', and write only below {data} or $TMPDIR"
-                  .formatted(machine.number(), code, tail(MAX_QUOTED), String.join(", ", gaps))));
-    }
+  @Override
+  public void report(byte[] data) {
+    events.append(data, this::emit);
   }
 
-  /// Returns the end of the server's log.
-  String tail(int lines) {
-    return tail.stream().skip(Math.max(0, tail.size() - lines)).collect(Collectors.joining("\n"));
+  @Override
+  public void exited(int code) {
+    setup.onExit().accept(code);
+  }
+
+  @Override
+  public List<String> tail(int lines) {
+    return tail.stream().skip(Math.max(0, tail.size() - lines)).toList();
   }
 
   /// See [dev.labrys.cluster.Runbook.Node#lastLine].
@@ -275,9 +198,9 @@ final class Server implements Node {
     }
   }
 
-  /// Returns an input that performs a task with the server's process.
-  Input task(Consumer<SimProcess> task) {
-    tasks.add(() -> process.ifPresent(task));
+  /// Returns an input that performs a task in a step of the node.
+  Input task(Runnable task) {
+    tasks.add(task);
     return new Input.Timer(TASK_TIMER);
   }
 
@@ -301,7 +224,8 @@ final class Server implements Node {
     return new Input.Request(id, request);
   }
 
-  private void emit(Output output) {
+  @Override
+  public void emit(Output output) {
     outputs.accept(output);
   }
 }
