@@ -81,6 +81,7 @@
           <include>simulator/jvm/runtime/**</include>
           <include>simulator/stub/**</include>
           <include>systems/*/*/**</include>
+          <include>systems/releases.yaml</include>
         </includes>
         <excludes>
           <exclude>**/target/**</exclude>

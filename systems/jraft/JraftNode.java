@@ -1,3 +1,6 @@
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
+import java.util.List;
+import java.util.Objects;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.FSMCaller;
 import com.alipay.sofa.jraft.Iterator;
@@ -41,6 +44,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
   private static final String SNAPSHOT_FILE = "values";
   private static final String GROUP = "labrys";
   private static final boolean HAS_BARRIERS = Boolean.getBoolean("barriers");
+  private static final boolean IS_OBSERVED = Boolean.getBoolean("report-votes");
 
   private final KeyValues values = new KeyValues();
   private final Reads reads;
@@ -54,6 +58,9 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
 
   private volatile String status = "";
   private volatile long snapshotIndex;
+
+  /// The last applied configuration; empty before the first.
+  private String configuration = "";
 
   private enum Reads {
     LINEARIZABLE,
@@ -79,8 +86,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
     NodeManager.getInstance().addAddress(self.getEndpoint());
     // The callbacks need the node, and may run before its initialization has finished.
     node =
-        Boolean.getBoolean("report-votes")
-            ? new ObservedNode(GROUP, self, all.getPeers(), events)
+        IS_OBSERVED ? new ObservedNode(GROUP, self, all.getPeers(), events)
             : RaftServiceFactory.createRaftNode(GROUP, self);
   }
 
@@ -143,13 +149,13 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
       options.setServiceFactory(new FileLog.Factory());
     }
     JraftNode node =
-        new JraftNode(self, all, options, Path.of(args[4]), reads, new EventFile(args[8]));
+        new JraftNode(self, all, options, Path.of(args[4]), reads, new EventFile(args[8], IS_OBSERVED));
     node.start(options, Integer.getInteger("init-delay"));
     LineServer.serve(args[2], Integer.parseInt(args[3]), node, Thread.ofVirtual().factory());
   }
 
   /// A command that this node has proposed.
-  private record Proposal(CompletableFuture<String> result) implements Closure {
+  private record Proposal(String command, CompletableFuture<String> result) implements Closure {
     @Override
     public void run(Status status) {
       result.completeExceptionally(new IOException(status.toString()));
@@ -163,7 +169,14 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
       reportSkipped(entries.getIndex() - 1);
       events.apply(entries.getIndex(), new EventFile.Entry(entries.getTerm(), command));
       String value = values.apply(entries.getIndex(), command);
-      if (entries.done() instanceof Proposal(CompletableFuture<String> result)) {
+      if (entries.done() instanceof Proposal(String proposed, CompletableFuture<String> result)) {
+        events.require(
+            proposed.equals(command),
+            "Write Result",
+            "entry %d holds '%s', but came with the closure of '%s'",
+            entries.getIndex(),
+            command,
+            proposed);
         result.complete(value);
       }
     }
@@ -172,8 +185,34 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
   /// Reports the entries without a command, which the library does not pass to [#onApply].
   private void reportSkipped(long lastIndex) {
     for (long index = events.appliedIndex() + 1; index <= lastIndex; index++) {
-      events.apply(index, new EventFile.Entry(log().getTerm(index), ""));
+      LogEntry entry = log().getEntry(index);
+      events.require(
+          entry.getType() != EntryType.ENTRY_TYPE_DATA,
+          "Apply Order",
+          "the command in entry %d was not passed to the state machine",
+          index);
+      EventFile.Entry decoded = decode(entry);
+      if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
+        configuration = decoded.command();
+      }
+      events.apply(index, decoded);
     }
+  }
+
+  private static EventFile.Entry decode(LogEntry entry) {
+    return new EventFile.Entry(
+        entry.getId().getTerm(),
+        entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION
+            ? describe(entry.getPeers(), Objects.requireNonNullElse(entry.getOldPeers(), List.of()))
+            : decode(entry.getData()));
+  }
+
+  private static String describe(List<?> peers, List<?> oldPeers) {
+    return "the peers %s and old peers %s".formatted(sorted(peers), sorted(oldPeers));
+  }
+
+  private static List<String> sorted(List<?> peers) {
+    return peers.stream().map(Object::toString).sorted().toList();
   }
 
   @Override
@@ -187,7 +226,17 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
     writer.addFile(SNAPSHOT_FILE);
     snapshotIndex = values.applied();
     // The public getter would wait for the node's lock, and throws if the node is in error.
-    reportSkipped(((FSMCaller) field(node, "fsmCaller")).getLastAppliedIndex());
+    reportSkipped(fsmCaller().getLastAppliedIndex());
+    SnapshotMeta meta = writer.getCurrentMeta();
+    String saved = describe(meta.getPeersList(), meta.getOldPeersList());
+    events.require(
+        meta.getLastIncludedIndex() == events.appliedIndex() && saved.equals(configuration),
+        "Snapshot Metadata",
+        "a snapshot after entry %d with %s is saved as one after entry %d with %s",
+        events.appliedIndex(),
+        configuration,
+        meta.getLastIncludedIndex(),
+        saved);
     events.snapshot();
     done.run(Status.OK());
   }
@@ -202,6 +251,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
     }
     snapshotIndex = values.applied();
     SnapshotMeta snapshot = reader.load();
+    configuration = describe(snapshot.getPeersList(), snapshot.getOldPeersList());
     events.restore(snapshot.getLastIncludedIndex(), snapshot.getLastIncludedTerm());
     return true;
   }
@@ -210,20 +260,29 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
   public String read(String request) throws Exception {
     initialized.join();
     if (reads == Reads.LINEARIZABLE) {
-      CompletableFuture<Void> caughtUp = new CompletableFuture<>();
+      long appliedBefore = values.applied();
+      CompletableFuture<Long> caughtUp = new CompletableFuture<>();
       node.readIndex(
           new byte[0],
           new ReadIndexClosure() {
             @Override
             public void run(Status status, long index, byte[] context) {
               if (status.isOk()) {
-                caughtUp.complete(null);
+                caughtUp.complete(index);
               } else {
                 caughtUp.completeExceptionally(new IOException(status.toString()));
               }
             }
           });
-      caughtUp.get();
+      long index = caughtUp.get();
+      long applied = fsmCaller().getLastAppliedIndex();
+      events.require(
+          appliedBefore <= index && index <= applied,
+          "Read Index",
+          "a read got the index %d, although entry %d was applied when it arrived, and entry %d when it was released",
+          index,
+          appliedBefore,
+          applied);
     }
     return values.apply(request);
   }
@@ -238,7 +297,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
     }
     CompletableFuture<String> result = new CompletableFuture<>();
     ByteBuffer data = ByteBuffer.wrap(command.getBytes(StandardCharsets.US_ASCII));
-    node.apply(new Task(data, new Proposal(result)));
+    node.apply(new Task(data, new Proposal(command, result)));
     return result.get();
   }
 
@@ -275,9 +334,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
     try {
       events.sample(index -> {
         LogEntry entry = log.getEntry(index);
-        return entry == null
-            ? null
-            : new EventFile.Entry(entry.getId().getTerm(), decode(entry.getData()));
+        return entry == null ? null : decode(entry);
       });
     } finally {
       lock.unlock();
@@ -287,6 +344,10 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
   /// The library has no public access to uncommitted entries.
   private LogManager log() {
     return (LogManager) field(node, "logManager");
+  }
+
+  private FSMCaller fsmCaller() {
+    return (FSMCaller) field(node, "fsmCaller");
   }
 
   private static Object field(Object owner, String name) {
@@ -318,6 +379,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
       members.addPeer(peer(name));
     }
     CompletableFuture<Status> result = new CompletableFuture<>();
+    events.propose(members.getPeers().stream().map(peer -> all.getPeers().indexOf(peer) + 1).toList());
     node.changePeers(members, result::complete);
     requireOk(result.get());
   }

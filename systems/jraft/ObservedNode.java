@@ -1,3 +1,10 @@
+import com.alipay.sofa.jraft.FSMCaller;
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
+import com.alipay.sofa.jraft.storage.LogStorage;
+import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
@@ -12,7 +19,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
 
-/// The library's node, which also reports its votes.
+/// The library's node, which also reports its votes and acknowledgments.
 final class ObservedNode extends NodeImpl {
   private final List<PeerId> all;
   private final EventFile events;
@@ -31,6 +38,7 @@ final class ObservedNode extends NodeImpl {
     writeLock.lock();
     try {
       events.recover(field("currTerm").getLong(this), number((PeerId) field("votedId").get(this)));
+      events.recoverLog(storedIndex());
       field("rpcService").set(this, observe(getRpcService()));
       return true;
     } catch (ReflectiveOperationException e) {
@@ -44,9 +52,72 @@ final class ObservedNode extends NodeImpl {
   public Message handleRequestVoteRequest(RequestVoteRequest request) {
     Message response = super.handleRequestVoteRequest(request);
     if (response instanceof RequestVoteResponse vote && vote.getGranted()) {
-      events.grantVote(number(PeerId.parsePeer(request.getServerId())), vote.getTerm());
+      PeerId candidate = PeerId.parsePeer(request.getServerId());
+      RaftMetaStorage stored = (RaftMetaStorage) get("metaStorage");
+      events.require(
+          candidate.equals(stored.getVotedFor()) || stored.getTerm() > vote.getTerm(),
+          "Vote Durability",
+          "%s granted a vote to %s in term %d without storing it",
+          name(),
+          candidate.getIp(),
+          vote.getTerm());
+      events.grantVote(
+          number(candidate), vote.getTerm(), request.getLastLogIndex(), request.getLastLogTerm());
     }
     return response;
+  }
+
+  @Override
+  public Message handleAppendEntriesRequest(AppendEntriesRequest request, RpcRequestClosure done) {
+    if (request.getEntriesCount() == 0) {
+      return super.handleAppendEntriesRequest(request, done);
+    }
+    RpcRequestClosure observed =
+        new RpcRequestClosure(done.getRpcCtx()) {
+          @Override
+          public void sendResponse(Message response) {
+            done.sendResponse(observe(request, response));
+          }
+
+          @Override
+          public void run(Status status) {
+            done.run(status);
+          }
+        };
+    return observe(request, super.handleAppendEntriesRequest(request, observed));
+  }
+
+  private Message observe(AppendEntriesRequest request, Message response) {
+    if (response instanceof AppendEntriesResponse reply && reply.getSuccess()) {
+      long last = request.getPrevLogIndex() + request.getEntriesCount();
+      long stored = storedIndex();
+      // The leader of a later term may have removed the entries by now.
+      events.require(
+          last <= stored || (long) get("currTerm") > reply.getTerm(),
+          "Log Durability",
+          "%s acknowledged entry %d in term %d, but has stored only the entries up to %d",
+          name(),
+          last,
+          reply.getTerm(),
+          stored);
+      events.acknowledge(
+          number(PeerId.parsePeer(request.getServerId())),
+          request.getTerm(),
+          last,
+          request.getEntries(request.getEntriesCount() - 1).getTerm());
+    }
+    return response;
+  }
+
+  /// Returns the last index that is stored or applied. Applied entries are safe on other nodes.
+  private long storedIndex() {
+    return Math.max(
+        ((LogStorage) get("logStorage")).getLastLogIndex(),
+        ((FSMCaller) get("fsmCaller")).getLastAppliedIndex());
+  }
+
+  private String name() {
+    return getServerId().getIp();
   }
 
   private Object observe(RaftClientService client) {
@@ -73,6 +144,14 @@ final class ObservedNode extends NodeImpl {
   /// Returns 0 for the empty peer.
   private int number(PeerId peer) {
     return all.indexOf(peer) + 1;
+  }
+
+  private Object get(String name) {
+    try {
+      return field(name).get(this);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private static Field field(String name) throws NoSuchFieldException {

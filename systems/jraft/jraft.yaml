@@ -74,6 +74,7 @@ settings:
   barriers: true
   # In milliseconds. Unless it is 0, the ports open before the node starts.
   init-delay: 0
+  # Whether votes and acknowledgments are reported, through a subclass of the node.
   report-votes: false
 vary:
   max-election-timeout: [1000]

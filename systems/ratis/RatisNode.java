@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -47,10 +48,12 @@ import org.apache.ratis.util.SizeInBytes;
 /// A key/value node built on Apache Ratis. Requests go directly to the in-process server, so they
 /// are never retried.
 final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
-  private static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(0, 1));
+  static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(0, 1));
+
   private static final long ADMIN_TIMEOUT_MILLIS = 3000;
   private static final long TYPICAL_ENTRY_BYTES = 80;
   private static final boolean HAS_BARRIERS = Boolean.getBoolean("barriers");
+  private static final boolean IS_OBSERVED = Boolean.getBoolean("report-votes");
 
   private final KeyValues values = new KeyValues();
   private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
@@ -82,8 +85,14 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
     }
     RaftPeerId self = RaftPeerId.valueOf(id);
     initialGroup = RaftGroup.valueOf(GROUP, peers);
+    Parameters parameters = new Parameters();
+    if (IS_OBSERVED) {
+      properties.set("raft.rpc.type", ObservedRpc.class.getName());
+      parameters.put(ObservedRpc.EVENTS, events, EventFile.class);
+    }
     server =
         RaftServer.newBuilder()
+            .setParameters(parameters)
             .setServerId(self)
             .setGroup(initialGroup)
             .setProperties(properties)
@@ -91,6 +100,9 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
             .setOption(RaftStorage.StartupOption.RECOVER)
             .build();
     server.start();
+    if (IS_OBSERVED) {
+      ObservedRpc.reportRecovery(server.getDivision(GROUP), events);
+    }
   }
 
   /// Starts a node. System properties that begin with `raft.` are passed to Ratis.
@@ -125,7 +137,7 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
             .map(peer -> RaftPeer.newBuilder().setId(peer[0]).setAddress(peer[1]).build())
             .toList();
     Reads reads = Reads.valueOf(args[6].toUpperCase());
-    RatisNode node = new RatisNode(args[0], peers, properties, reads, new EventFile(args[11]));
+    RatisNode node = new RatisNode(args[0], peers, properties, reads, new EventFile(args[11], IS_OBSERVED));
     LineServer.serve(args[3], Integer.parseInt(args[4]), node, Thread.ofVirtual().factory());
   }
 
@@ -220,7 +232,13 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
     events.apply(entry.getIndex(), decoded);
     String result = values.apply(entry.getIndex(), decoded.command());
     updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
-    return CompletableFuture.completedFuture(Message.valueOf(result));
+    return CompletableFuture.completedFuture(
+        Message.valueOf(describe(entry.getIndex(), decoded.command()) + result));
+  }
+
+  /// Returns the start of the result of an entry, which shows that a reply belongs to its request.
+  private static String describe(long index, String command) {
+    return "entry " + index + " with '" + command + "' gave ";
   }
 
   @Override
@@ -235,7 +253,7 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
       return write(request);
     }
     try {
-      return submit(RaftClientRequest.readRequestType(), request);
+      return text(submit(RaftClientRequest.readRequestType(), request));
     } catch (NotLeaderException _) {
       throw LineServer.Refused.notLeader();
     }
@@ -248,10 +266,23 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
     if (!(HAS_BARRIERS ? info().isLeaderReady() : info().isLeader())) {
       throw LineServer.Refused.notLeader();
     }
-    return submit(RaftClientRequest.writeRequestType(), command);
+    RaftClientReply reply = submit(RaftClientRequest.writeRequestType(), command);
+    String prefix = describe(reply.getLogIndex(), command);
+    events.require(
+        text(reply).startsWith(prefix),
+        "Write Result",
+        "the reply to '%s' names entry %d, but says that %s",
+        command,
+        reply.getLogIndex(),
+        text(reply));
+    return text(reply).substring(prefix.length());
   }
 
-  private String submit(RaftClientRequest.Type type, String text) throws IOException {
+  private static String text(RaftClientReply reply) {
+    return reply.getMessage().getContent().toStringUtf8();
+  }
+
+  private RaftClientReply submit(RaftClientRequest.Type type, String text) throws IOException {
     RaftClientReply reply =
         server.submitClientRequest(
             RaftClientRequest.newBuilder()
@@ -263,7 +294,7 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
                 .setMessage(Message.valueOf(text))
                 .build());
     requireSuccess(reply);
-    return reply.getMessage().getContent().toStringUtf8();
+    return reply;
   }
 
   /// Reads the role and term under the lock that Ratis holds to change them. Otherwise a new term
@@ -314,6 +345,7 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
       // Ratis would confirm this without a quorum, even on a deposed leader.
       write("get members");
     }
+    events.propose(next.stream().map(RaftPeer::getId).map(ObservedRpc::number).toList());
     SetConfigurationRequest.Arguments change =
         SetConfigurationRequest.Arguments.newBuilder()
             .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)

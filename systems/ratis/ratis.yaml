@@ -28,6 +28,7 @@ start:
   - -Dorg.slf4j.simpleLogger.showDateTime=true
   - "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS"
   - "-Dbarriers={barriers}"
+  - "-Dreport-votes={report-votes}"
   - "-Draft.rpc.type={transport}"
   - "-Draft.server.leaderelection.pre-vote={pre-vote}"
   - "-Draft.server.log.appender.buffer.element-limit={batch-entries}"
@@ -78,6 +79,8 @@ settings:
   log-commit-index: true
   # Whether only a ready leader gets writes.
   barriers: true
+  # Whether votes and acknowledgments are reported, through a wrapper of the transport.
+  report-votes: false
   file-system: ext4
 vary:
   max-election-timeout: [1000]
@@ -90,6 +93,7 @@ vary:
   snapshot-chunk: [64, 16MB]
   log-commit-index: [true, false]
   barriers: [true, false]
+  report-votes: [true]
   # Ratis never syncs a directory, so with posix, lost files would hide other findings.
   file-system: [ext4]
 verify:

@@ -8,4 +8,5 @@ upstream:
   links:
     Specula: https://github.com/specula-org/specula-case-studies/blob/6295907e361fe3823204323fcbd1b6c7dc06a410/systems/ratis/overview.md
 symptoms:
+  - {finding: vote-granting, within: 1s}
   - {finding: state-machine-safety, faults: [disk-slow, two-leaders], node: any}

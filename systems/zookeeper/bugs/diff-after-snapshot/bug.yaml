@@ -9,3 +9,4 @@ upstream:
     ZOOKEEPER-2846: https://github.com/apache/zookeeper/pull/314
 symptoms:
   - {finding: diverged-replica, set: {commit-log-count: "10"}}
+  - {finding: state-machine-safety, set: {commit-log-count: "10"}}

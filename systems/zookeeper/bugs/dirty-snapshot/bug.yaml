@@ -9,3 +9,4 @@ upstream:
     ZOOKEEPER-1549: https://issues.apache.org/jira/browse/ZOOKEEPER-1549
 symptoms:
   - {finding: diverged-replica, faults: [disk-stall, kill]}
+  - {finding: state-machine-safety, faults: [disk-stall, kill]}

@@ -7,3 +7,4 @@ upstream:
   searched: 2026-12-29
 symptoms:
   - {finding: stale-read, set: {reads: linearizable}, faults: [power-loss]}
+  - {finding: state-machine-safety, set: {reads: linearizable}, faults: [power-loss]}

@@ -134,7 +134,7 @@ public final class SimClient implements AsyncClient {
                     id -> {
                       current.arrived.add(new Attempt(node, id));
                       if (current.kind == RequestKind.READ) {
-                        simulation.situations().readArrives(node, id);
+                        simulation.readArrives(node, id);
                       }
                       return new Input.Request(id, current.request);
                     },

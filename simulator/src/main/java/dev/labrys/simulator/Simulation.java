@@ -160,6 +160,11 @@ public final class Simulation implements AutoCloseable {
         isRequest ? SimNetwork.CLIENTS : node, isRequest ? node : SimNetwork.CLIENTS, arrive);
   }
 
+  /// Notes that a request that a node is about to receive is a read.
+  public void readArrives(int node, long request) {
+    situations.readArrives(node, request);
+  }
+
   public Set<Feature> features() {
     return features;
   }

@@ -179,6 +179,10 @@ final class Situations implements Observer {
   @Override
   public void output(long nanos, int node, Output output) {
     Replica replica = replica(node);
+    if (output instanceof Event.Members && simulation.features().contains(Feature.ACKNOWLEDGMENTS)) {
+      // The node has only proposed these voters.
+      return;
+    }
     if (output instanceof Event event) {
       areReadsReported |= event instanceof Event.Read;
       countIf(

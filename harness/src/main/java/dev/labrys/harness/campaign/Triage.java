@@ -1,5 +1,6 @@
 package dev.labrys.harness.campaign;
 
+import dev.labrys.harness.experiment.spec.ReleaseBug;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.harness.experiment.ProbeLog;
@@ -125,9 +126,11 @@ public final class Triage {
     }
     Optional<KnownFinding> listed = KnownFindings.ofSystemFile(experiment).match(violation, events);
     return new Attribution(
-        Stream.concat(
+        Stream.of(
                 similar.stream().map(symptom -> symptom.bug().report()),
+                ReleaseBug.similarTo(violation, experiment.cluster(), events).stream(),
                 listed.map(KnownFinding::issue).stream())
+            .flatMap(reports -> reports)
             .distinct()
             .toList(),
         Optional.empty());

@@ -351,7 +351,7 @@ public final class SimulatedRun {
     });
     try (ServerCluster cluster = new ServerCluster(simulation, hardware, servers)) {
       FaultPlan plan = FaultPlan.of(context, cluster);
-      if (plan.plan().initialFaults().stream()
+      if (!cluster.awaitsStarts() || plan.plan().initialFaults().stream()
           .anyMatch(fault -> fault.kind() == FaultKind.CRASH_POINT)) {
         cluster.startCold();
       } else {

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 enum Profile {
   LIBRARY(1.7, 0, 15, 45, 95),
   /// Java servers on the patched JDK, whose steps the simulator can observe.
-  SERVERS(0, 50, 50, 35, 100),
+  SERVERS(1.7, 50, 50, 35, 100),
   /// Simulated binaries, whose requests cost much more.
   BINARIES(0, 50, 50, 35, 100),
   /// A real cluster whose election timeout is at most a second.
@@ -36,7 +36,7 @@ enum Profile {
   /// system serves, which would look like an outage.
   private static final long MIN_TIMEOUT = SECOND / 2;
 
-  /// The election timeouts until there is a first leader. A run of servers begins with one.
+  /// The election timeouts until there is a first leader. A run of binaries or real nodes begins with one.
   final double warmUp;
 
   /// The percentage of phases with a slow network. On loopback, the time between a message and its

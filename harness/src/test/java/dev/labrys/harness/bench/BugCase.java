@@ -1,9 +1,9 @@
 package dev.labrys.harness.bench;
 
+import dev.labrys.harness.experiment.spec.ReleaseBug;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.harness.campaign.Triage;
@@ -43,10 +43,8 @@ record BugCase(
                 .flatMap(system -> system.bugs().stream())
                 .filter(BugFolder::hasFix)
                 .map(BugCase::patched),
-            YamlFields.of(YamlReader.read(Files.readString(releases)))
-                .items("cases", BugCase::release)
-                .stream())
-        .toList();
+            ReleaseBug.parseAll(Files.readString(releases)).stream().map(BugCase::release))
+.toList();
   }
 
   private static BugCase patched(BugFolder bug) {
@@ -68,21 +66,18 @@ record BugCase(
         Optional.empty());
   }
 
-  private static BugCase release(Yaml yaml) {
-    YamlFields fields = YamlFields.of(yaml);
-    String system = YamlFields.text(fields.required("system"));
-    Settings settings = new Settings(fields.map("set", YamlFields::text));
+  private static BugCase release(ReleaseBug bug) {
     return new BugCase(
-        system,
-        YamlFields.text(fields.required("name")),
+        bug.system(),
+        bug.name(),
         // Not all old releases of the Java servers have published sources.
-        Systems.named(system).isPatchable() && !settings.has("version")
-            ? settings.with(Fixes.SETTING, Fixes.ALL)
-            : settings,
+        Systems.named(bug.system()).isPatchable() && !bug.settings().has("version")
+            ? bug.settings().with(Fixes.SETTING, Fixes.ALL)
+            : bug.settings(),
         false,
-        fields.items("symptoms", KnownFinding::parse),
-        fields.optional("traced", YamlFields::isTrue).orElse(false),
-        fields.optional("logged", YamlFields::text));
+        bug.symptoms(),
+        bug.isTraced(),
+        bug.logged());
   }
 
   String id() {

@@ -1,5 +1,8 @@
 package dev.labrys.harness.campaign;
 
+import dev.labrys.harness.experiment.spec.RegressionTest;
+import dev.labrys.harness.experiment.Run;
+import dev.labrys.harness.experiment.store.RunFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.run.raft.Invariant;
@@ -54,6 +57,19 @@ final class MicroRaftTest {
       }
     }
     throw new AssertionError("no stale read was found");
+  }
+
+  @Test
+  void hintsNameTheFaultyMethod(@TempDir Path folder) throws IOException {
+    Path file = Path.of("../systems/microraft/bugs/restored-role/regression.json");
+    Experiment crash = RegressionTest.read(file).experiments(file).getFirst();
+    Run.of(crash, new RunFolder(folder), Samples.DRIVERS).perform();
+
+    CommandLineResult replay =
+        CommandLineResult.in(folder, "replay", folder.toString(), "--trust", "--hints");
+
+    assertThat(replay.out() + replay.err())
+        .containsPattern("RaftState\\.installGroupMembers \\(RaftState.java:\\d+\\) ran shortly before");
   }
 
   @Test

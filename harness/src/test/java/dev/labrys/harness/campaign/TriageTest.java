@@ -102,6 +102,21 @@ final class TriageTest {
                 Optional.empty()));
   }
 
+  @ParameterizedTest
+  @CsvSource({"1.3.14, true", "1.4.1, false"})
+  void findingInAnOldReleaseIsSimilarToItsFixedBug(String version, boolean isSimilar) {
+    ClusterPlan cluster =
+        new ClusterPlan("jraft", Deployment.SIMULATION, 3, Settings.NONE.with("version", version));
+
+    Triage.Attribution attribution =
+        new Triage(List.of(), (_, _) -> Optional.empty())
+            .attribute(READ, Experiment.builder(cluster).build(), EVENTS);
+
+    assertThat(attribution.cause()).isEmpty();
+    assertThat(attribution.reports().contains("https://github.com/sofastack/sofa-jraft/pull/1109"))
+        .isEqualTo(isSimilar);
+  }
+
   @Test
   void conditionAndCureProveTheCause() {
     probe("b", 1, 9);

@@ -1,5 +1,8 @@
 package dev.labrys.harness.cli;
 
+import java.time.Duration;
+import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.checker.result.Violation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.harness.cli.terminal.CommandLineResult;
@@ -44,14 +47,80 @@ final class JavaServerTest {
     assertThat(simulated.exitCode()).as("%s", simulated).isEqualTo(1);
     assertThat(simulated.out()).contains("the file system does not matter");
 
-    try (Stream<Path> runs = Files.list(folder.resolve("simulated"))) {
-      Path saved = runs.filter(RunFolder::isRunFolder).findFirst().orElseThrow();
-      CommandLineResult real =
-          labrys("replay %s --trust --deploy processes".formatted(folder.relativize(saved)));
+    CommandLineResult real =
+        labrys("replay %s --trust --deploy processes".formatted(folder.relativize(simulatedRun())));
 
-      assertThat(real.exitCode()).as("%s", real).isEqualTo(1);
-      assertThat(real.out()).contains("as processes");
-      assertThat(real.err()).contains("left out: stall-timers");
+    assertThat(real.exitCode()).as("%s", real).isEqualTo(1);
+    assertThat(real.out()).contains("as processes");
+    assertThat(real.err()).contains("left out: stall-timers");
+  }
+
+  @Test
+  void serverMayHaveAGatewayTemplatesAndASetup() throws IOException {
+    Files.writeString(
+        folder.resolve("store/gateway.py"),
+        """
+        import socket, socketserver, sys
+        class Forward(socketserver.StreamRequestHandler):
+            def handle(self):
+                node = socket.create_connection((sys.argv[2], int(sys.argv[3]))).makefile("rwb", 0)
+                for line in self.rfile:
+                    if line == b"greet\\n":
+                        print("greeted", flush=True)
+                        self.wfile.write(b"ok\\n")
+                    else:
+                        node.write(line)
+                        self.wfile.write(node.readline())
+        socketserver.ThreadingTCPServer(("127.0.0.1", int(sys.argv[1])), Forward).serve_forever()
+        """);
+    edit(
+        "store/store.yaml",
+        "\ndriver: jvm",
+        """
+
+        driver: jvm
+        gateway: python3 {here}/gateway.py {listen-port} {node-host} {node-port}
+        templates: {greeting: "hello from {id}"}
+        environment: {GREETING: "{templates}/greeting"}
+        setup: [{request: greet, on: each}]\
+        """);
+    edit(
+        "store/Server.java",
+        "void main\\(.*",
+        "$0 System.out.println(java.nio.file.Files.readString(Path.of(System.getenv(\"GREETING\"))));");
+
+    CommandLineResult run = labrys(RUN + " --faults kill:target=n1,interval=1s,duration=1s");
+
+    assertThat(run.exitCode()).as("%s", run).isZero();
+    assertThat(simulatedRun().resolve("nodes/n2.log"))
+        .content()
+        .contains("hello from n2", "gateway: greeted");
+  }
+
+  @Test
+  void outageEndsTheRunAndIsOneFinding() throws IOException {
+    edit("store/Server.java", "String write\\(.*", "$0 if (System.nanoTime() - START > 3e9) throw new IOException();");
+    edit("store/Server.java", "class Server .*", "$0 static final long START = System.nanoTime();");
+
+    CommandLineResult run = labrys(RUN.replace("5s", "5m") + " --faults none");
+
+    assertThat(run.exitCode()).as("%s", run).isEqualTo(1);
+    RunResult result = RunResult.of(new RunFolder(simulatedRun()));
+    assertThat(result.violations())
+        .extracting(Violation::kind)
+        .containsExactly(Violation.Kind.NO_RECOVERY);
+    assertThat(result.record().events().endNanos()).isLessThan(Duration.ofMinutes(1).toNanos());
+  }
+
+  private void edit(String file, String pattern, String replacement) throws IOException {
+    Path path = folder.resolve(file);
+    assertThat(path).content().containsPattern(pattern);
+    Files.writeString(path, Files.readString(path).replaceFirst(pattern, replacement));
+  }
+
+  private Path simulatedRun() throws IOException {
+    try (Stream<Path> runs = Files.list(folder.resolve("simulated"))) {
+      return runs.filter(RunFolder::isRunFolder).findFirst().orElseThrow();
     }
   }
 

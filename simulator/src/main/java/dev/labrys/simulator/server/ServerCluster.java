@@ -139,6 +139,12 @@ public final class ServerCluster
     });
   }
 
+  /// Returns whether faults wait until a node that starts is ready, as on real machines. They don't
+  /// if the simulator sees the steps of the nodes, so that they can hit any of those.
+  public boolean awaitsStarts() {
+    return !capabilities.has(Capability.OBSERVE_STEPS);
+  }
+
   /// Starts all nodes at time 0, so that faults can hit their first start.
   public void startCold() {
     simulation.start();
@@ -179,6 +185,7 @@ public final class ServerCluster
     }
     // A server may hang or exit on a faulty disk, and is started again when that is healed.
     if (action == NodeAction.START
+        && awaitsStarts()
         && member.conditions.disk() == NodeConditions.Disk.HEALTHY
         && member.conditions.syncDelayNanos() == 0) {
       member.awaitReady();
@@ -386,6 +393,7 @@ leader().ifPresent(leader -> hardware.reportHandover(leader, id));
 
     private boolean expectsExit;
     private boolean isJoining;
+    private boolean isRetrying;
     private boolean hasLoggedCrash;
     private Optional<NodeStatus> status = Optional.empty();
     private Optional<Event.State> estimated = Optional.empty();
@@ -478,7 +486,8 @@ leader().ifPresent(leader -> hardware.reportHandover(leader, id));
     /// Handles an exit of the server. It is not recorded as unexpected after a disk error, because
     /// a server may exit after a failed sync.
     private void exit(int code) {
-      if (!expectsExit && !node.hasDiskError()) {
+      boolean isUnexpected = !expectsExit && !node.hasDiskError();
+      if (isUnexpected) {
         exits.add(
             new UnexpectedExit(
                 OptionalInt.of(code),
@@ -486,7 +495,12 @@ leader().ifPresent(leader -> hardware.reportHandover(leader, id));
                 tail(Integer.MAX_VALUE),
                 node.incarnation() + 1));
       }
+      // Nobody else repeats a start that was not awaited, to see whether it fails again.
+      isRetrying = isUnexpected && !awaitsStarts() && !isRetrying && !server().ready.isDone();
       node.kill();
+      if (isRetrying) {
+        node.start();
+      }
     }
 
     /// Waits until the server is ready, or is about to be halted. A trigger may restart the node

@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 /// Connects clients to simulated nodes. The port of an address is the number of the node.
 record SimDialer(Simulation simulation, ServerNodes nodes, Fibers ticker) implements Dialer {
   private static final String CLIENTS = "clients";
+  private static final String READ = "get ";
   private static final Duration REFUSAL_TIME = Duration.ofMillis(1);
 
   /// Returns the address of a node behind the link of the clients.
@@ -44,7 +45,7 @@ record SimDialer(Simulation simulation, ServerNodes nodes, Fibers ticker) implem
         address.host().equals(Program.ADMIN_PORT) ? Placement.ADMIN_PORT : Placement.CLIENT_PORT;
     Session session = new Session(address, server -> server.session(port, isComplete));
     try {
-      return session.call(request, deadline).data();
+      return session.call(request, false, deadline).data();
     } finally {
       session.close();
     }
@@ -76,10 +77,10 @@ record SimDialer(Simulation simulation, ServerNodes nodes, Fibers ticker) implem
 
     @Override
     public String exchange(String request, long deadline) throws IOException {
-      return call(request.getBytes(StandardCharsets.UTF_8), deadline).text();
+      return call(request.getBytes(StandardCharsets.UTF_8), request.startsWith(READ), deadline).text();
     }
 
-    Output.Reply call(byte[] request, long deadline) throws IOException {
+    Output.Reply call(byte[] request, boolean isRead, long deadline) throws IOException {
       requireUp(node);
       if (server.stopped.isDone()) {
         server = nodes.server(node.number());
@@ -99,7 +100,14 @@ record SimDialer(Simulation simulation, ServerNodes nodes, Fibers ticker) implem
           true,
           () -> {
             if (!isAnswered.get()) {
-              node.call(id -> server.request(id, lines, request), answer);
+              node.call(
+                  id -> {
+                    if (isRead) {
+                      simulation.readArrives(node.number(), id);
+                    }
+                    return server.request(id, lines, request);
+                  },
+                  answer);
             }
           });
       if (!ticker.await(reply, deadline)) {

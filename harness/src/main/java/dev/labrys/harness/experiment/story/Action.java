@@ -47,6 +47,7 @@ sealed interface Action {
     SNAPSHOT_TAKEN,
     COMMIT_INDEX,
     READ,
-    VOTERS
+    VOTERS,
+    RULE_BROKEN
   }
 }

@@ -50,6 +50,7 @@ final class Actions {
     moment.writes.forEach(write -> actions.add(new Action.Writes(write)));
     addMessages();
     moment.replies.forEach(reply -> actions.add(new Action.Replies(reply.result())));
+    addIf(moment.breaksRule, Change.RULE_BROKEN);
     return actions;
   }
 

@@ -117,6 +117,9 @@ final class Execution implements Observer {
         }
       } catch (ViolationException e) {
         invariants = Continuation.isPossible(e.property()) ? invariants : null;
+        if (this == reported && lastActive != null) {
+          lastActive.breaksRule |= has(Feature.PROCESS) || !lastActive.isEventful();
+        }
         lastActive()
             .ifPresent(
                 moment -> breaches.putIfAbsent(e.property(), new Breach(e, moment, moment.read)));
@@ -247,8 +250,8 @@ final class Execution implements Observer {
         cursor.hasPanicked = true;
         moment.panics = true;
       }
-      // A state that is reported only at startup would soon be outdated.
-      case Event.State _ when has(Feature.VOTES) && !has(Feature.STATE) -> {}
+      // A state that is reported only at startup would soon be outdated, and voters are only proposed.
+      case Event.State _, Event.Members _ when has(Feature.VOTES) && !has(Feature.STATE) -> {}
       case Event event -> record(moment, event);
       case Output.SetTimer _,
           Output.CancelTimer _,
@@ -398,6 +401,11 @@ final class Execution implements Observer {
 
   boolean hasEstimates() {
     return estimates.exist();
+  }
+
+  /// Returns the numbers of the nodes.
+  Stream<Integer> nodes() {
+    return IntStream.rangeClosed(1, nodes.size()).boxed();
   }
 
   /// Returns all moments, in order.

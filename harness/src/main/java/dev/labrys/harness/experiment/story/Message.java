@@ -45,6 +45,11 @@ final class Message {
     return sender.node;
   }
 
+  /// Returns whether the network has dropped the message, and no duplicate of it has arrived.
+  boolean isLost() {
+    return isDropped && receiver == null;
+  }
+
   boolean isAcknowledgment() {
     return summary.kind() == Summary.Kind.APPEND_RESPONSE && summary.isOk();
   }

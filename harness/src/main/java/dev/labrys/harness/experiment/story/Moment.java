@@ -68,6 +68,9 @@ final class Moment {
   /// Whether this step ends in a panic. The crash is the next moment.
   boolean panics;
 
+  /// Whether it violates an invariant in a way that its other actions need not show.
+  boolean breaksRule;
+
   /// The code that it ran, if the node has named it and no message carries it.
   String source = "";
 
@@ -129,6 +132,8 @@ final class Moment {
   boolean hasNewSnapshot() {
     return !isStart()
         && !revealsState()
+        // A server loads its snapshot some steps after its start.
+        && !(restores() && before.equals(ReplicaState.INITIAL))
         && after.log().snapshotIndex() != before.log().snapshotIndex();
   }
 
@@ -199,6 +204,7 @@ final class Moment {
             || input instanceof Input.Message)
         || received != null
         || panics
+        || breaksRule
         || hasActed();
   }
 

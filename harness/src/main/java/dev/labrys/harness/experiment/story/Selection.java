@@ -77,7 +77,6 @@ final class Selection {
           .estimatedBreach()
           .filter(_ -> violation.kind().isLiveness() || !slice.indexes().isEmpty())
           .ifPresent(this::explain);
-      slice.addCauses();
       slice.ranks().forEach(this::addMoment);
       addFaults();
       addLosses();
@@ -224,10 +223,8 @@ final class Selection {
     if (breach.isPresent()) {
       explain(breach.get());
     } else {
-      slice.explain(end, List.of(), List.of(end.after.log().lastIndex()), Line.PROOF);
       // Nothing says what a crash depends on.
-      slice.recent(
-          end, end.node, moment -> moment.changesLog() || moment.changesRole(), 4, Line.RELATED);
+      slice.explain(end, List.of(), List.of(end.after.log().lastIndex()), Line.PROOF);
     }
     if (violation.kind() == Violation.Kind.CRASH) {
       remark(end, new Fact.Panic());

@@ -1,5 +1,7 @@
 package dev.labrys.harness.experiment.story;
 
+import java.util.Set;
+import java.util.TreeSet;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
@@ -65,7 +67,7 @@ final class Sentences {
                   isDuplicate ? "a duplicate of " : "",
                   name(message.summary),
                   message.from(),
-                  delayNanos > Slice.LATE_NANOS
+                  delayNanos > Dependencies.LATE_NANOS
                       ? " (sent %s earlier)".formatted(Wording.time(delayNanos))
                       : "");
       case Action.Continues(Message message) ->
@@ -98,9 +100,9 @@ final class Sentences {
                           .formatted(Math.ceilDiv(write.syncedNanos - moment.nanos, 1_000_000))
                       : "not synced");
       case Action.Sends(Message message) ->
-          "sends %s to %s".formatted(name(message.summary), names(receivers(message.summary, all)));
+          "sends %s to %s%s".formatted(name(message.summary), names(receivers(message.summary, all)), describeLoss(message.summary, all));
       case Action.Responds(Message response, boolean isLater) ->
-          (isLater ? "later " : "") + verb(response);
+          (isLater ? "later " : "") + verb(response) + (response.isLost() ? " (the response is lost)" : "");
       case Action.Replies(Output.Result result) ->
           switch (result) {
                 case OK -> "replies to a client";
@@ -117,13 +119,26 @@ final class Sentences {
     return count == 1 ? "" : " (%d times)".formatted(count);
   }
 
-  private static List<Integer> receivers(Summary summary, List<Action> actions) {
+  private static Stream<Message> sent(Summary summary, List<Action> actions) {
     return actions.stream()
         .flatMap(action ->
             action instanceof Action.Sends(Message message) && message.summary.equals(summary)
-                ? Stream.of(message.to)
-                : Stream.empty())
-        .toList();
+                ? Stream.of(message)
+                : Stream.empty());
+  }
+
+  private static List<Integer> receivers(Summary summary, List<Action> actions) {
+    return sent(summary, actions).map(message -> message.to).toList();
+  }
+
+  /// Names the receivers that get no copy of a message.
+  private static String describeLoss(Summary summary, List<Action> actions) {
+    Set<Integer> lost = new TreeSet<>(receivers(summary, actions));
+    boolean isAll = !lost.removeAll(sent(summary, actions).filter(each -> !each.isLost()).map(each -> each.to).toList());
+    if (lost.isEmpty()) {
+      return "";
+    }
+    return isAll ? " (lost)" : " (lost to %s)".formatted(names(lost));
   }
 
   private String change(Action.Change change) {
@@ -141,6 +156,7 @@ final class Sentences {
           "moves its commit index from %d to %d"
               .formatted(before.commitIndex(), after.commitIndex());
       case READ -> moment.reads == 1 ? "serves a read" : "serves %d reads".formatted(moment.reads);
+      case RULE_BROKEN -> "breaks the rule";
       case VOTERS -> "switches to " + voters(Objects.requireNonNull(after.members()));
     };
   }

@@ -1,33 +1,35 @@
 package dev.labrys.harness.experiment.story;
 
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Queue;
+import static dev.labrys.harness.experiment.story.Dependencies.DIRECT;
+import static dev.labrys.harness.experiment.story.Dependencies.INDIRECT;
+
+import dev.labrys.harness.experiment.story.Dependencies.Commit;
+import dev.labrys.harness.experiment.story.Dependencies.Context;
+import dev.labrys.harness.experiment.story.Dependencies.Edge;
+import dev.labrys.harness.experiment.story.Dependencies.Entry;
+import dev.labrys.harness.experiment.story.Dependencies.Part;
+import dev.labrys.harness.experiment.story.Dependencies.Vertex;
+import java.util.PriorityQueue;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.sdk.node.Summary;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Selects the moments that a violation depends on.
-///
-/// Nearly everything in a run happens before a violation in Lamport's sense. A slice instead
-/// follows Raft's own dependencies: a leader depends on its votes, an entry on the message that
-/// brought it, and a commit on its acknowledgments. Each hop increases the rank of a moment, and
-/// the story keeps the lowest ranks.
+/// The moments that a violation depends on. The rank of each is its distance from the violation in
+/// the graph of [Dependencies], and the story keeps the lowest ranks.
 final class Slice {
-  /// A message that took longer than this is suspicious in itself.
-  static final long LATE_NANOS = 30_000_000;
-
+  private final Dependencies graph;
+  private final Map<Vertex, Integer> distances = new HashMap<>();
   private final Execution execution;
   private final Map<Moment, Integer> ranks = new LinkedHashMap<>();
   private final Set<Long> indexes = new LinkedHashSet<>();
@@ -36,6 +38,7 @@ final class Slice {
 
   Slice(Execution execution) {
     this.execution = execution;
+    this.graph = new Dependencies(execution);
   }
 
   Map<Moment, Integer> ranks() {
@@ -76,7 +79,7 @@ final class Slice {
     return switch (action) {
       case Action.Receives(Message vote, long delayNanos, _) ->
           moment.isElected()
-              && delayNanos <= LATE_NANOS
+              && delayNanos <= Dependencies.LATE_NANOS
               && vote.summary.term() == moment.before.term()
               && vote.summary.isOk();
       case Action.Delivers(Moment.Delivery delivery) ->
@@ -91,17 +94,6 @@ final class Slice {
       case Action.Replies(Output.Result result) -> result == Output.Result.OK;
       default -> false;
     };
-  }
-
-  /// Adds the [Causes] of all moments. They are no further from the violation than their effects,
-  /// so that a story does not show a state without its origin.
-  void addCauses() {
-    Causes causes = new Causes(execution);
-    new LinkedHashMap<>(ranks)
-        .forEach((moment, rank) ->
-            causes
-                .of(moment)
-                .forEach(cause -> ranks.merge(cause, Math.max(rank, Line.CAUSE), Math::min)));
   }
 
   /// Returns whether a request concerns an election or a snapshot, or is received in the slice.
@@ -126,89 +118,74 @@ final class Slice {
     ranks.merge(isFolded && receiver != null ? receiver : moment, rank, Math::min);
   }
 
+  /// Adds the vertices that edges lead to from a rank, and all that they depend on.
+  private void follow(Stream<Edge> edges, int rank) {
+    Queue<Edge> queue = new PriorityQueue<>(Comparator.comparingInt(Edge::length));
+    edges.forEach(edge -> queue.add(new Edge(edge.to(), rank + edge.length())));
+    while (!queue.isEmpty() && queue.element().length() <= Line.REMOTE) {
+      Edge path = queue.remove();
+      if (path.length() < distances.getOrDefault(path.to(), Integer.MAX_VALUE)) {
+        distances.put(path.to(), path.length());
+        add(path.to().moment(), Math.max(Line.CAUSE, path.length()));
+        graph
+            .edges(path.to())
+            .forEach(edge -> queue.add(new Edge(edge.to(), path.length() + edge.length())));
+      }
+    }
+  }
+
+  /// Adds a moment that matters for one part of its node's state, and all that it depends on.
+  void add(Moment moment, Part part, int rank) {
+    add(moment, rank);
+    follow(Stream.of(new Edge(new Vertex(moment, part), 0)), rank);
+  }
+
   /// Adds the moment of a violation and its dependencies.
   ///
   /// @param involved the nodes that the violation names
   /// @param entries the entries that it concerns; none if it is about terms and votes
   void explain(Moment end, List<Integer> involved, List<Long> entries, int rank) {
-    Set<Integer> own = new LinkedHashSet<>(List.of(end.node));
-    own.addAll(involved);
-
-    add(end, rank);
-    end.handled().forEach(message -> message(message, end, rank + 1));
-    if (end.received == null && end.input instanceof Input.Timer) {
+    List<Long> concerned = entries.stream().filter(index -> index > 0).toList();
+    indexes.addAll(concerned);
+    showsApplies |= !end.delivered.isEmpty();
+    List<Part> parts =
+        concerned.isEmpty()
+            ? List.of(Context.ROLE)
+            : concerned.stream()
+                .<Part>flatMap(index -> Stream.of(new Entry(index), new Commit(index)))
+                .toList();
+    add(end, parts.getFirst(), rank);
+    for (int node : Stream.concat(Stream.of(end.node), involved.stream()).distinct().toList()) {
+      follow(parts.stream().flatMap(part -> graph.reading(end, node, part, DIRECT)), rank);
+      follow(graph.context(end, node, INDIRECT), rank);
+    }
+    follow(concerned.stream().flatMap(index -> graph.firstCommit(index, end)), rank);
+    follow(graph.election(end.after.term(), end), rank);
+    if (!concerned.isEmpty()) {
+      follow(progress(end, end.node), rank);
+    }
+    if (end.received == null) {
       // A node with threads may act long after the message that causes it.
-      recent(
-              end,
-              end.node,
-              moment ->
-                  end.restores()
-                      ? moment.receives(Summary.Kind.SNAPSHOT_REQUEST)
-                      : moment.received != null,
-              1,
-              rank + 1)
-          .stream()
-          .filter(_ -> !entries.isEmpty())
-          .forEach(receipt -> replication(receipt, rank + 1));
+      execution
+          .until(end)
+          .filter(moment -> moment.node == end.node && moment.received != null)
+          .findFirst()
+          .ifPresent(receipt -> add(receipt, parts.getFirst(), rank + INDIRECT));
     }
-    if (end.isElected()) {
-      votes(end, rank + (entries.isEmpty() ? 1 : 3));
-    }
-    for (int node : own) {
-      recent(
-          end,
-          node,
-          Slice::isAboutVotes,
-          entries.isEmpty() ? 4 : 1,
-          rank + (entries.isEmpty() ? 1 : 4));
-      entries.stream()
-          .filter(index -> index > 0)
-          .forEach(index -> entry(node, index, end, rank + 1));
-      if (entries.isEmpty() && node != end.node) {
-        last(end, node, Moment::isElected).ifPresent(elected -> votes(elected, rank + 1));
-      }
-    }
-    if (!end.delivered.isEmpty()) {
-      showsApplies = true;
-      recent(end, end.node, moment -> moment.commits(moment.after.commitIndex()), 2, rank + 1);
-      recent(end, end.node, moment -> !moment.delivered.isEmpty(), 2, rank + 1);
-    }
-    if (!entries.isEmpty()) {
-      replication(end, rank + 1);
-    }
-    election(end.after.term(), end, rank + 2);
-    own.forEach(node -> background(node, end, rank));
   }
 
-  /// Adds what a leader's view of its followers depends on: the last response of each, and the last
-  /// rejection. The leader is the node of `end`, or else the sender of its message.
-  private void replication(Moment end, int rank) {
-    Moment leader =
-        end.after.role() == Event.Role.LEADER || end.received == null ? end : end.received.sender;
-    if (leader.after.role() != Event.Role.LEADER) {
-      return;
-    }
-    add(leader, rank + 1);
-    Set<List<?>> seen = new HashSet<>();
-    execution
-        .until(leader)
-        .filter(moment -> moment.node == leader.node)
-        .takeWhile(moment -> moment.before.role() == Event.Role.LEADER && !moment.isStart())
-        .forEach(moment -> {
-          Message response = moment.received;
-          if (response != null
-              && movesProgress(response.summary)
-              && (leader.equals(end) || response.from() == end.node)
-              && seen.add(List.of(response.from(), response.summary.isOk()))) {
-            add(moment, rank + (response.summary.isOk() ? 2 : 0));
-          }
-        });
-  }
-
-  private static boolean movesProgress(Summary message) {
-    return message.kind() == Summary.Kind.SNAPSHOT_RESPONSE
-        || (message.kind() == Summary.Kind.APPEND_RESPONSE
-            && (!message.isOk() || message.index() > 0));
+  /// Returns the edges to what a node believes about its followers, if it leads at `end`.
+  private Stream<Edge> progress(Moment end, int node) {
+    boolean leads =
+        execution
+            .until(end)
+            .filter(moment -> moment.node == node)
+            .limit(1)
+            .anyMatch(moment -> moment.after.role() == Event.Role.LEADER);
+    return execution
+        .nodes()
+        .filter(follower -> leads && follower != node)
+        .flatMap(follower -> graph.progress(end, node, follower, INDIRECT));
   }
 
   /// Adds the attempts of a client's call, and what its outcome depends on.
@@ -230,20 +207,13 @@ final class Slice {
         execution.moments().stream()
             .filter(moment -> moment.node == node && moment.nanos >= arrivalNanos)
             .toList();
-    since.stream()
-        .findFirst()
-        .ifPresent(arrival -> {
-          add(arrival, 0);
-          election(arrival.after.term(), arrival, 3);
-        });
-    since.stream()
-        .filter(moment ->
-            moment.changesRole()
-                || moment.changesMembers()
-                || moment.truncates()
-                || moment.restores())
-        .limit(4)
-        .forEach(moment -> add(moment, 1));
+    since.stream().findFirst().ifPresent(arrival -> add(arrival, Context.ROLE, Line.PROOF));
+    for (Context part : Context.values()) {
+      since.stream()
+          .filter(part::isWrittenBy)
+          .findFirst()
+          .ifPresent(change -> add(change, part, Line.CAUSE));
+    }
   }
 
   /// Returns whether a node appended an entry when a request arrived.
@@ -261,12 +231,10 @@ final class Slice {
             .filter(moment -> moment.replies.stream().anyMatch(each -> each.id() == id))
             .findFirst();
     Moment end = reply.orElse(execution.moments().getLast());
-    Optional<Moment> arrival = request(id, end, rank + 1);
-    long appended =
-        arrival.filter(Moment::changesLog).map(moment -> moment.after.log().lastIndex()).orElse(0L);
-    if (appended > 0) {
-      arrival.ifPresent(
-          moment -> entry(moment.node, appended, execution.moments().getLast(), rank + 2));
+    Optional<Moment> arrival = request(id, end, rank + DIRECT);
+    Optional<Moment> append = arrival.filter(Moment::changesLog);
+    if (append.isPresent()) {
+      entry(append.get().node, append.get().after.log().lastIndex(), execution.moments().getLast(), rank);
     } else if (reply.isPresent()) {
       // A read should reflect everything that was committed when it arrived.
       long committed =
@@ -275,39 +243,31 @@ final class Slice {
               .mapToLong(moment -> Math.max(moment.after.commitIndex(), moment.after.applied()))
               .max()
               .orElse(0);
-      entry(end.node, committed, end, rank + 2);
+      entry(end.node, committed, end, rank);
     }
-    reply.ifPresent(moment -> {
-      add(moment, rank);
-
-      election(moment.after.term(), moment, rank + 2);
-      background(moment.node, moment, rank);
-    });
+    reply.ifPresent(moment -> add(moment, Context.ROLE, rank));
     return reply;
+  }
+
+  private void entry(int node, long index, Moment end, int rank) {
+    indexes.add(index);
+    follow(graph.reading(end, node, new Entry(index), INDIRECT), rank);
+    follow(graph.firstCommit(index, end), rank + DIRECT);
   }
 
   /// Adds the last progress of a cluster that is stuck from `end` on, and how each node got there.
   void lastProgress(Moment end) {
-    execution.until(end).filter(Moment::isElected).findFirst().ifPresent(moment -> add(moment, 2));
     execution
         .until(end)
-        .filter(moment ->
-            moment.after.role() == Event.Role.LEADER && moment.commits(moment.after.commitIndex()))
+        .filter(Moment::isElected)
         .findFirst()
-        .ifPresent(moment -> add(moment, 3));
-    for (int node :
-        execution
-            .until(end)
-            .map(moment -> moment.node)
-            .collect(Collectors.toCollection(TreeSet::new))) {
-      recent(end, node, Moment::changesRole, 1, 3);
-      recent(end, node, Moment::changesMembers, 1, 2);
-      recent(end, node, Moment::installsSnapshot, 1, 2);
-      recent(end, node, moment -> moment.receives(Summary.Kind.SNAPSHOT_REQUEST), 1, 2);
-      recent(end, node, moment -> moment.input instanceof Input.Transfer, 1, 3);
-      recent(end, node, Moment::changesLog, 1, 4);
-      background(node, end, 1);
-    }
+        .ifPresent(moment -> add(moment, Context.ROLE, INDIRECT));
+    execution
+        .nodes()
+        .forEach(node -> {
+          follow(graph.context(end, node, INDIRECT), Line.PROOF);
+          follow(progress(end, node), Line.CAUSE);
+        });
   }
 
   /// Adds the arrival of a request, and the responses that may have confirmed it.
@@ -325,192 +285,9 @@ final class Slice {
             .takeWhile(moment -> moment.order > start.order)
             .filter(moment -> moment.node == start.node && moment.received != null)
             .limit(2)
-            .forEach(moment -> {
-              add(moment, rank);
-              moment.handled().forEach(message -> message(message, moment, rank + 1));
-            });
+            .forEach(moment -> add(moment, Context.ROLE, rank));
       }
     });
     return arrival;
-  }
-
-  /// Adds the origin of a message that `end` handles.
-  private void message(Message message, Moment end, int rank) {
-    boolean isLate = end.nanos - message.sentNanos > LATE_NANOS;
-    if (message.receiver != null) {
-      add(message.receiver, rank);
-    }
-    Message request = message.request;
-    Moment origin = request == null || request.receiver == null ? message.sender : request.receiver;
-    // The arrow says enough about a timely request.
-    add(origin, isLate ? rank : rank + (request == null ? 4 : 1));
-    if (request != null && end.nanos - request.sentNanos > LATE_NANOS) {
-      add(request.sender, rank + 2);
-    }
-  }
-
-  /// Adds how an entry reached a node or left it, who created it, and who committed it.
-  private void entry(int node, long index, Moment end, int rank) {
-    indexes.add(index);
-    for (Moment change : recent(end, node, moment -> moment.changes(index), 3, rank)) {
-      origin(index, change.before.log().termAt(index), end, rank + 1);
-      origin(index, change.after.log().termAt(index), end, rank + 1);
-    }
-    recent(end, node, moment -> moment.commits(index), 1, rank + 1);
-    recent(
-        end,
-        node,
-        moment -> moment.after.commitIndex() < index && index <= moment.before.commitIndex(),
-        1,
-        rank + 1);
-    recent(end, node, moment -> moment.applies(index), 1, rank + 1);
-    first(
-            end,
-            moment ->
-                moment.node == node
-                    && acknowledges(moment, index)
-                    && moment.after.term() == end.before.term())
-        .filter(_ -> end.isStart() || end.changesLog())
-        .ifPresent(moment -> add(moment, rank));
-    first(end, moment -> moment.commits(index))
-        .or(() -> first(end, moment -> moment.applies(index)))
-        .ifPresent(commit -> commit(commit, index, end, commit.equals(end) ? rank - 1 : rank));
-  }
-
-  private static boolean acknowledges(Moment moment, long index) {
-    return moment.sent.stream()
-        .anyMatch(message -> message.isAcknowledgment() && message.summary.index() >= index);
-  }
-
-  private void origin(long index, long term, Moment end, int rank) {
-    if (term > 0) {
-      first(end, moment -> moment.after.log().termAt(index) == term)
-          .ifPresent(moment -> add(moment, rank));
-      election(term, end, rank + 1);
-    }
-  }
-
-  /// Adds the first commit of an entry, and how the replicas that were counted got it and may have
-  /// lost it.
-  private void commit(Moment commit, long index, Moment end, int rank) {
-    add(commit, rank);
-    origin(index, commit.after.log().termAt(index), commit, rank + 1);
-    election(commit.after.term(), commit, rank + 1);
-    for (Moment receipt : execution.acknowledgments(commit)) {
-      Message acknowledgment = Objects.requireNonNull(receipt.received);
-      if (commit.equals(end)) {
-        add(receipt, rank + 1);
-      }
-      recent(
-          acknowledgment.sender,
-          acknowledgment.from(),
-          moment -> moment.changes(index),
-          1,
-          rank + 2);
-      // Some acknowledgments name no entry.
-      if (acknowledgment.summary.index() <= 0 || acknowledgment.summary.index() >= index) {
-        first(
-                end,
-                moment ->
-                    moment.node == acknowledgment.from()
-                        && moment.order > acknowledgment.sender.order
-                        && moment.mayDiscard(index))
-            .ifPresent(moment -> add(moment, rank));
-      }
-    }
-  }
-
-  private void election(long term, Moment end, int rank) {
-    first(end, moment -> moment.isElected() && moment.after.term() == term)
-        .ifPresent(moment -> add(moment, rank));
-  }
-
-  /// Adds the campaign that ended with `elected`, and each response that the candidate received.
-  private void votes(Moment elected, int rank) {
-    add(elected, rank);
-    last(elected, elected.node, moment -> moment.before.term() != moment.after.term())
-        .ifPresent(moment -> add(moment, rank));
-    // A vote of an earlier term may have been counted again.
-    recent(
-        elected,
-        elected.node,
-        moment ->
-            moment.received != null
-                && moment.receives(Summary.Kind.VOTE_RESPONSE)
-                && moment.received.summary.isOk(),
-        2,
-        rank + 1);
-    for (Moment receipt : execution.ballots(elected)) {
-      add(receipt, rank);
-      receipt.handled().forEach(message -> message(message, receipt, rank));
-    }
-  }
-
-  private static boolean isAboutVotes(Moment moment) {
-    return (moment.changesRole() && !moment.isStart())
-        || moment.sends(message -> message.kind() == Summary.Kind.VOTE_RESPONSE && message.isOk());
-  }
-
-  /// Adds the last restart, truncation, snapshot and configuration change of a node. They matter
-  /// more if they fall within the slice.
-  private void background(int node, Moment end, int rank) {
-    long start = ranks.keySet().stream().mapToLong(moment -> moment.order).min().orElse(0);
-    ToIntFunction<Moment> rankOf = moment -> rank + (moment.order >= start ? 2 : 4);
-    last(end, node, Moment::isCrash)
-        .ifPresent(crash -> {
-          int crashRank = end.isStart() ? rank : rankOf.applyAsInt(crash);
-          add(crash, crashRank);
-          Stream.of(last(end, node, Moment::isStart), last(end, node, Moment::revealsState))
-              .flatMap(Optional::stream)
-              .filter(moment -> moment.order > crash.order)
-              .forEach(moment -> add(moment, crashRank));
-          if (end.isStart()) {
-            recent(
-                crash, node, moment -> !moment.isCrash() && !moment.writes.isEmpty(), 1, rank + 2);
-            recent(crash, node, moment -> !moment.sent.isEmpty(), 1, rank + 2);
-            recent(
-                crash,
-                node,
-                moment -> !moment.isStart() && moment.before.term() != moment.after.term(),
-                1,
-                rank + 1);
-          }
-        });
-    last(end, node, Moment::hasNewSnapshot)
-        .ifPresent(moment -> add(moment, rankOf.applyAsInt(moment) + 1));
-    last(end, node, Moment::installsSnapshot)
-        .ifPresent(moment -> add(moment, rankOf.applyAsInt(moment) - 1));
-    // A truncation may have removed the entry that the voters come from.
-    boolean hasChangedMembers = !recent(end, node, Moment::changesMembers, 2, rank + 2).isEmpty();
-    last(end, node, Moment::truncates)
-        .ifPresent(moment -> add(moment, hasChangedMembers ? rank + 1 : rankOf.applyAsInt(moment)));
-  }
-
-  /// Adds the last moments of a node that pass a test, with increasing ranks, and returns them.
-  List<Moment> recent(Moment end, int node, Predicate<Moment> test, int count, int rank) {
-    List<Moment> found =
-        execution
-            .until(end)
-            .filter(moment -> moment.node == node && test.test(moment))
-            .limit(count)
-            .toList();
-    for (int i = 0; i < found.size(); i++) {
-      add(found.get(i), rank + i / 2);
-    }
-    return found;
-  }
-
-  private Optional<Moment> last(Moment end, int node, Predicate<Moment> test) {
-    return execution
-        .until(end)
-        .filter(moment -> moment.node == node && test.test(moment))
-        .findFirst();
-  }
-
-  private Optional<Moment> first(Moment end, Predicate<Moment> test) {
-    return execution.moments().stream()
-        .takeWhile(moment -> moment.order <= end.order)
-        .filter(test)
-        .findFirst();
   }
 }

@@ -17,6 +17,11 @@ public final class Systems {
     return ReadyMadeSystems.all();
   }
 
+  /// Returns the text of `systems/releases.yaml`, which lists the bugs of old releases.
+  public static String releases() {
+    return ReadyMadeSystems.text(Path.of("systems", "releases.yaml"));
+  }
+
   public static Optional<SystemUnderTest> builtIn(String name) {
     return all().stream().filter(system -> system.name().equals(name)).findFirst();
   }

@@ -1,5 +1,7 @@
 package dev.labrys.sdk.server;
 
+import java.util.stream.Collectors;
+import java.util.List;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,8 +12,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Writes `log` and `apply` events for a library that does not announce changes to its log. An
-/// entry is reported when it is applied, or earlier if [#sample] sees it. Reporting votes is
-/// optional.
+/// entry is reported when it is applied, or earlier if [#sample] sees it. Reporting votes and acknowledgments is optional.
 public final class EventFile {
   private final OutputStream out;
 
@@ -38,9 +39,15 @@ public final class EventFile {
 
   /// Opens the file that the placeholder `{events}` names.
   public EventFile(String path) throws IOException {
+    this(path, false);
+  }
+
+  /// @param reportsAcknowledgments whether the server calls [#grantVote], [#acknowledge] and
+  ///   [#propose] without exception
+  public EventFile(String path, boolean reportsAcknowledgments) throws IOException {
     // Unlike a channel, this stream stays open when the library interrupts a thread.
     out = new FileOutputStream(path, true);
-    step("\nlabrys 1 log apply votes");
+    step("\nlabrys 1 log apply votes" + (reportsAcknowledgments ? " acknowledgments" : ""));
   }
 
   /// Reports the entries after the last applied one. The caller must keep the log from changing.
@@ -95,14 +102,46 @@ public final class EventFile {
     step("state " + term + " " + vote + " follower -1");
   }
 
+  /// Reports the last index that the log or a snapshot has after a start.
+  public synchronized void recoverLog(long lastIndex) {
+    step("durable " + Math.max(0, lastIndex) + " 0");
+  }
+
   /// Reports a vote request that is about to be sent. Pre-votes don't count.
   public synchronized void requestVote(int voter, long term, long lastIndex, long lastTerm) {
     step("send " + voter + " - vote-request " + term + " " + lastIndex + " " + lastTerm + " 0");
   }
 
-  /// Reports a vote that is about to be sent.
-  public synchronized void grantVote(int candidate, long term) {
-    step("send " + candidate + " - vote-response " + term + " 0 0 1");
+  /// Reports a vote that is about to be sent, with the last entry that the candidate has named.
+  public synchronized void grantVote(int candidate, long term, long lastIndex, long lastTerm) {
+    accept(candidate, "vote-response", term, lastIndex, lastTerm);
+  }
+
+  /// Reports a response that is about to be sent, and that accepts entries up to the given one.
+  public synchronized void acknowledge(int leader, long term, long lastIndex, long lastTerm) {
+    accept(leader, "append-response", term, lastIndex, lastTerm);
+  }
+
+  private void accept(int to, String kind, long term, long index, long logTerm) {
+    step("send " + to + " - " + kind + " " + term + " " + Math.max(0, index) + " " + logTerm + " 1");
+  }
+
+  /// Reports voters that are about to be proposed, by their numbers.
+  public synchronized void propose(List<Integer> voters) {
+    String list = voters.stream().map(String::valueOf).collect(Collectors.joining(","));
+    step("voters " + (list.isEmpty() ? "-" : list) + " -");
+  }
+
+  /// Reports a violation unless the library has kept a promise of its API.
+  ///
+  /// @param property the name of the promise, such as `Read Index`
+  /// @param evidence a format string for one sentence
+  public void require(boolean isKept, String property, String evidence, Object... values) {
+    if (!isKept) {
+      synchronized (this) {
+        step("violation " + property.replace(' ', '_') + " " + evidence.formatted(values));
+      }
+    }
   }
 
   private void append(long index, Entry entry) {

@@ -236,6 +236,7 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
       case CONFIG_AT_APPEND, CONFIG_AT_COMMIT, CONFIG_AT_APPLY -> hasChangedMembership(events);
       // These promise no event.
       case VOTES,
+          ACKNOWLEDGMENTS,
           LEARNERS,
           CAMPAIGN,
           TRANSFER,

@@ -1,5 +1,6 @@
 package dev.labrys.checker.run.raft;
 
+import java.util.Optional;
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.history.record.node.Envelope;
 import dev.labrys.history.record.node.Observer;
@@ -29,6 +30,7 @@ import java.util.stream.IntStream;
 /// - [Commits] checks which entries are committed, applied and read.
 /// - [Memberships] checks membership changes.
 /// - [ReadQuorums] checks that a leader confirms its leadership before it serves a read.
+/// - [Promises] checks servers that report their votes and acknowledgments, but not their state.
 ///
 /// For example, n1 leads term 2 and reports a commit index of 5. [Commits] verifies that a majority
 /// has entry 5, and adds it to the committed log. If n3 later reports that it leads term 3 while
@@ -48,6 +50,7 @@ public final class Invariants implements Observer {
   private final Commits commits;
   private final Memberships memberships;
   private final ReadQuorums reads;
+  private final Optional<Promises> promises;
 
   /// The protocol's names of the events that some node has reported.
   private final Set<String> seen = new HashSet<>();
@@ -79,6 +82,10 @@ public final class Invariants implements Observer {
     this.memberships = new Memberships(features, members, names.size(), committed, waivers);
     this.commits = new Commits(features, nodes, elections, logs, committed, waivers);
     this.reads = new ReadQuorums(nodes, waivers);
+    this.promises =
+        features.containsAll(Set.of(Feature.ACKNOWLEDGMENTS, Feature.PROCESS)) && reportsOnlyVotes()
+            ? Optional.of(new Promises(nodes, memberships.initial, waivers))
+            : Optional.empty();
   }
 
   /// Returns sentences for the report that list the invariants that were checked, and the events
@@ -135,6 +142,7 @@ public final class Invariants implements Observer {
       logs.starting(node);
       commits.starting(node);
       memberships.starting(node);
+      promises.ifPresent(all -> all.starting(node));
       node.start(memberships.initial);
     } else if (input instanceof Input.Request request) {
       commits.requested(request.id());
@@ -172,12 +180,17 @@ public final class Invariants implements Observer {
       }
       elections.sent(node, send.to(), send.summary());
       logs.sent(node, node(send.to()), send.summary());
+      promises.ifPresent(all -> all.sent(node, node(send.to()), send.summary()));
     }
   }
 
   private void event(NodeView node, Event event) {
     switch (event) {
       case Event.State state when reportsOnlyVotes() -> elections.recovered(node, state);
+      case Event.Durable(long index, _) when reportsOnlyVotes() ->
+          promises.ifPresent(all -> all.recovered(node, index));
+      case Event.Members members when reportsOnlyVotes() ->
+          promises.ifPresent(all -> all.proposed(members));
       case Event.State state -> state(node, state);
       case Event.Members members -> {
         node.setMembers(members);
@@ -209,6 +222,7 @@ public final class Invariants implements Observer {
         saw("apply", Feature.APPLY);
         commits.apply(node, apply);
         memberships.applied(node);
+        promises.ifPresent(all -> all.applied(node, apply.index()));
       }
       case Event.Restore(long index) -> commits.restore(node, index);
       case Event.Digest digest -> commits.digest(node, digest);

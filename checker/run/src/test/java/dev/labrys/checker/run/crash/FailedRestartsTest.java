@@ -73,6 +73,34 @@ final class FailedRestartsTest {
   }
 
   @Test
+  void exitDuringARestartIsCertainOnlyAfterTheNextStart() {
+    restartAfter("n1", STOPS_PROCESS);
+    exits(1, EOF, 2);
+    assertThat(Crashes.certain(run.events())).isEmpty();
+
+    exits(1, EOF, 3);
+    assertThat(Crashes.certain(run.events()))
+        .extracting(Violation::kind)
+        .containsExactly(Violation.Kind.FAILED_RESTART);
+  }
+
+  @Test
+  void quotesTheLastJavaStackTrace() {
+    String trace = "java.io.%s: %s\n\tat a.Log.%s(Log.java:1)\n";
+    restartAfter("n1", STOPS_PROCESS);
+    exits(
+        1,
+        trace.formatted("IOException", "harmless", "retry")
+            + "starting\n"
+            + trace.formatted("EOFException", "torn", "load"),
+        2,
+        3);
+
+    assertThat(violations().getFirst().place()).isEqualTo("a.Log.load: EOFException torn");
+    assertThat(violations().getFirst().evidence()).doesNotContain("harmless");
+  }
+
+  @Test
   void keepsEndOfLongTraceback() {
     restartAfter("n1", STOPS_PROCESS);
     exits(1, "Traceback (most recent call last):" + "\n  in load".repeat(99) + "\nEOFError", 2, 3);

@@ -148,6 +148,11 @@ final class EventScript {
           send(args[0], new Summary(Summary.Kind.APPEND_REQUEST, args[1], 0, 0, false));
       case "ack" ->
           send(args[0], new Summary(Summary.Kind.APPEND_RESPONSE, args[1], args[2], 0, true));
+      // RECEIVER TERM LAST-INDEX LAST-TERM
+      case "accept" ->
+          send(args[0], new Summary(Summary.Kind.APPEND_RESPONSE, args[1], args[2], args[3], true));
+      case "grant-to-log" ->
+          send(args[0], new Summary(Summary.Kind.VOTE_RESPONSE, args[1], args[2], args[3], true));
       case "reject" ->
           send(args[0], new Summary(Summary.Kind.APPEND_RESPONSE, args[1], 0, 0, false));
       default -> throw new IllegalArgumentException("unknown event " + name);
