@@ -5,6 +5,7 @@ import (
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
 
 	"labrys.invalid/labrys/labrys-go"
 )
@@ -24,6 +25,8 @@ type observed struct {
 	// The library draws its election timeout from a generator that cannot be seeded. Each tick
 	// overwrites the result with a value from the same range.
 	libraryTimeout *int
+	// The configuration in Status always has AutoLeave unset.
+	tracker *tracker.ProgressTracker
 
 	state         state
 	snapshotIndex uint64
@@ -40,7 +43,9 @@ func (n *node) watch() {
 	n.unstableSnapshot = field[*pb.Snapshot](n.raw, "raft", "raftLog", "unstable", "snapshot")
 	n.unstableEntries = field[[]Entry](n.raw, "raft", "raftLog", "unstable", "entries")
 	n.libraryTimeout = field[int](n.raw, "raft", "randomizedElectionTimeout")
+	n.tracker = field[tracker.ProgressTracker](n.raw, "raft", "trk")
 	n.reportVoters()
+	n.checkConfig(n.usedConfig(), n.config, "its stored snapshot")
 }
 
 // field returns the address of an unexported field. It panics if the field or its type has changed.
@@ -61,12 +66,19 @@ func (n *node) observe() {
 		// The library has discarded its whole log, even if that contained the snapshot's last entry.
 		n.terms = nil
 		n.env.ReportTruncate(n.snapshotIndex + 1)
-		config := snapshot.Metadata.ConfState
-		n.checkVoters(config.Voters, config.VotersOutgoing, "its new snapshot")
+		n.newSnapshot, n.newEntries = n.lastSnapshot, nil
+		n.reportVoters()
+		n.checkConfig(n.usedConfig(), snapshot.Metadata.ConfState, "its new snapshot")
 	}
 	n.reportEntries(*n.unstableEntries)
 
-	before, status := n.state, n.raw.BasicStatus()
+	status := n.raw.BasicStatus()
+	n.reportState(status)
+	n.checkStatus(status)
+}
+
+func (n *node) reportState(status raft.BasicStatus) {
+	before := n.state
 	n.state = state{get(status.Term), get(status.Vote), get(status.Commit), status.SoftState}
 	if isFirst := n.electionTimeout == 0; isFirst || n.state.Term != before.Term || n.state.RaftState != before.RaftState {
 		n.electionTimeout = electionTicks + n.env.Rand.Intn(electionTicks)
@@ -96,7 +108,9 @@ func (n *node) reportEntries(entries []Entry) {
 			continue
 		}
 		n.terms = append(n.terms[:offset], get(entry.Term))
-		n.env.ReportEntry(get(entry.Index), get(entry.Term), hashEntry(entry))
+		id := entryID{get(entry.Index), get(entry.Term), hashEntry(entry)}
+		n.noteEntry(id)
+		n.env.ReportEntry(id.Index, id.Term, id.Hash)
 		if isConfChange(entry) {
 			n.env.ReportConfig(get(entry.Index), nil, nil)
 		}
@@ -107,5 +121,7 @@ func (n *node) reportVoters() {
 	voters := n.raw.Status().Config.Voters
 	n.env.ReportVoters(voters[0].Slice(), voters[1].Slice())
 }
+
+func (n *node) usedConfig() ConfState { return n.tracker.ConfState() }
 
 func hashEntry(entry Entry) uint64 { return labrys.Hash(entry.Data) + uint64(get(entry.Type)) }

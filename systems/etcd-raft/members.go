@@ -23,11 +23,10 @@ func (n *node) OnMembers(id uint64, voters, learners []uint64) {
 		if invalid == nil || len(n.config.VotersOutgoing) == 0 {
 			invalid = held(&pb.ConfChangeV2{})
 		}
-		_ = n.raw.ProposeConfChange(invalid)
+		n.proposeChange(invalid)
 	}
 	if change := n.nextChange(voters, learners); change != nil && !get(n.config.AutoLeave) {
-		// If the change is dropped, the request fails below and is repeated.
-		_ = n.raw.ProposeConfChange(change)
+		n.proposeChange(change)
 	}
 	n.propose(id, "", func(string) {
 		if n.nextChange(voters, learners) == nil {
@@ -37,6 +36,13 @@ func (n *node) OnMembers(id uint64, voters, learners []uint64) {
 		}
 	})
 	n.process()
+}
+
+func (n *node) proposeChange(change pb.ConfChangeI) {
+	kind, data, err := pb.MarshalConfChange(change)
+	check(err)
+	// If the change is dropped, its request fails and is repeated.
+	_ = n.checkProposal(kind, data, func() error { return n.raw.ProposeConfChange(change) })
 }
 
 // nextChange returns the next step towards a configuration, which adds voters first; or nil.
@@ -92,43 +98,58 @@ func (n *node) applyConfChange(entry Entry) {
 	} else {
 		change = unmarshal[pb.ConfChangeV2](entry.Data)
 	}
-	expected := votersAfter(n.config.Voters, change)
+	expected, source := configAfter(n.config, change), fmt.Sprint("entry ", get(entry.Index))
 	n.config = held(n.raw.ApplyConfChange(change))
-	n.checkVoters(expected[0], expected[1], fmt.Sprint("entry ", get(entry.Index)))
+	n.reportVoters()
+	n.checkConfig(n.usedConfig(), expected, source)
+	n.checkConfig(n.config, expected, source)
 	n.observe() // A smaller quorum may commit more entries.
 }
 
-// checkVoters reports the library's voters, which must be those that their source gives.
-func (n *node) checkVoters(voters, outgoing []uint64, source string) {
-	n.reportVoters()
-	used := n.raw.Status().Config.Voters
-	if !slices.Equal(used[0].Slice(), voters) || !slices.Equal(used[1].Slice(), outgoing) {
-		n.env.ReportViolation("Current Voters", fmt.Sprintf("n%d counts the voters %s, but %s gives %s",
-			n.env.ID, describeVoters(used[0].Slice(), used[1].Slice()), source, describeVoters(voters, outgoing)))
+// checkConfig checks that a configuration of the library is the one that its source gives.
+func (n *node) checkConfig(actual, expected ConfState, source string) {
+	if actual, expected := describeConfig(actual), describeConfig(expected); actual != expected {
+		n.violate("Current Voters", "counts the voters %s, but %s gives %s", actual, source, expected)
 	}
 }
 
-func describeVoters(voters, outgoing []uint64) string {
-	if len(outgoing) == 0 {
-		return fmt.Sprint(voters)
+func describeConfig(config ConfState) string {
+	list := func(label string, nodes []uint64) string {
+		if len(nodes) == 0 {
+			return ""
+		}
+		return fmt.Sprint(label, slices.Sorted(slices.Values(nodes)))
 	}
-	return fmt.Sprint(voters, " jointly with ", outgoing)
+	text := fmt.Sprint(slices.Sorted(slices.Values(config.Voters))) + list(" jointly with ", config.VotersOutgoing) +
+		list(" and the learners ", config.Learners) + list(" and the next learners ", config.LearnersNext)
+	if get(config.AutoLeave) {
+		text += " (auto-leave)"
+	}
+	return text
 }
 
-// votersAfter recomputes the new and the outgoing voters. All nodes would agree on a wrong result.
-func votersAfter(before []uint64, change pb.ConfChangeI) [][]uint64 {
-	voters := slices.Clone(before)
-	for _, single := range change.AsV2().Changes {
-		voters = slices.DeleteFunc(voters, func(id uint64) bool { return id == subject(single) })
-		if get(single.Type) == pb.ConfChangeAddNode {
-			voters = append(voters, subject(single))
+// configAfter recomputes the result of a change. All nodes would agree on a wrong result.
+func configAfter(before ConfState, anyChange pb.ConfChangeI) ConfState {
+	change := anyChange.AsV2()
+	after := held(&pb.ConfState{Voters: slices.Clone(before.Voters), Learners: slices.Concat(before.Learners, before.LearnersNext)})
+	if transition := get(change.Transition); transition != pb.ConfChangeTransitionAuto || len(change.Changes) > 1 {
+		after.VotersOutgoing, after.AutoLeave = before.Voters, set(transition != pb.ConfChangeTransitionJointExplicit)
+	}
+	for _, single := range change.Changes {
+		id := subject(single)
+		for _, nodes := range []*[]uint64{&after.Voters, &after.Learners, &after.LearnersNext} {
+			*nodes = slices.DeleteFunc(*nodes, func(node uint64) bool { return node == id })
+		}
+		switch kind := get(single.Type); {
+		case kind == pb.ConfChangeAddNode:
+			after.Voters = append(after.Voters, id)
+		case kind == pb.ConfChangeAddLearnerNode && slices.Contains(after.VotersOutgoing, id):
+			after.LearnersNext = append(after.LearnersNext, id)
+		case kind == pb.ConfChangeAddLearnerNode:
+			after.Learners = append(after.Learners, id)
 		}
 	}
-	slices.Sort(voters)
-	if _, isJoint := change.AsV2().EnterJoint(); isJoint {
-		return [][]uint64{voters, before}
-	}
-	return [][]uint64{voters, nil}
+	return after
 }
 
 func (n *node) handOverIfRemoved() {

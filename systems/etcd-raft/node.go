@@ -34,6 +34,7 @@ type node struct {
 	storage *storage
 	settings
 	observed
+	contract
 	connections
 
 	// The state machine.
@@ -63,6 +64,8 @@ type node struct {
 type read struct {
 	command string
 	ticks   int
+	// The commit index when the read arrived.
+	commit uint64
 }
 
 const features = "state log apply durable messages members learners config-at-apply campaign transfer snapshot read-index"
@@ -81,6 +84,7 @@ func start(env *labrys.Env) labrys.Node {
 	n.restore(snapshot)
 	n.raw, err = raft.NewRawNode(n.libraryConfig())
 	check(err)
+	n.contract = newContract(n.storage.hardState)
 	n.watch()
 	env.SetTimer(tickTimer, n.upTo(tickInterval))
 	n.process()
@@ -123,6 +127,7 @@ func (n *node) OnMessage(_ uint64, data []byte) {
 }
 
 func (n *node) step(message Message) {
+	n.noteMessage(message)
 	if err := n.raw.Step(message); err != raft.ErrStepPeerNotFound && err != raft.ErrProposalDropped {
 		check(err)
 	}
@@ -133,7 +138,7 @@ func (n *node) OnRequest(id uint64, command string) {
 	hasLeader := n.state.Lead != raft.None
 	switch isRead := labrys.IsRead(command); {
 	case isRead && (n.isLeader() || hasLeader && n.followerReads):
-		n.reads[id] = &read{command: command}
+		n.reads[id] = &read{command: command, commit: n.state.Commit}
 		n.raw.ReadIndex(encodeID(id))
 	case n.isLeader() || hasLeader && n.streams && n.isVoter(n.env.ID):
 		n.propose(id, command, func(result string) { n.env.OK(id, result) })
@@ -148,7 +153,8 @@ func (n *node) propose(id uint64, command string, done func(result string)) {
 	if n.maxPadding > 0 && n.env.Rand.Intn(4) == 0 {
 		command += strings.Repeat(" ", n.env.Rand.Intn(int(n.maxPadding)))
 	}
-	if err := n.raw.Propose(append(encodeID(id), command...)); err != nil {
+	data := append(encodeID(id), command...)
+	if err := n.checkProposal(pb.EntryNormal, data, func() error { return n.raw.Propose(data) }); err != nil {
 		n.env.Fail(id, err.Error())
 	} else {
 		n.proposals[id] = done

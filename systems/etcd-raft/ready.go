@@ -18,8 +18,13 @@ type write struct {
 // process handles everything that the library has ready, in the order that it documents.
 func (n *node) process() {
 	n.observe()
-	for !n.isBusy && (n.writeMode == asyncWrites || len(n.writes) == 0) && n.raw.HasReady() {
+	for !n.isBusy && (n.writeMode == asyncWrites || len(n.writes) == 0) {
+		if !n.raw.HasReady() {
+			n.checkReady(raft.Ready{}) // No change may be left.
+			break
+		}
 		ready := n.raw.Ready()
+		n.checkReady(ready)
 		n.readable = append(n.readable, ready.ReadStates...)
 		if n.writeMode == asyncWrites {
 			n.dispatch(ready)
