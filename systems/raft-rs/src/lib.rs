@@ -1,5 +1,6 @@
 //! A key/value store on the `RawNode` of raft-rs, for the simulator.
 
+mod contract;
 mod logger;
 mod members;
 mod ready;
@@ -12,11 +13,12 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 use std::time::Duration;
 
-use labrys::{Env, Input, Reply, Store};
+use labrys::{Env, Event, Input, Reply, Store};
 use protobuf::Message as _;
 use raft::prelude::*;
 use raft::{INVALID_ID, StateRole};
 
+use contract::{Contract, Verdict};
 use ready::Write;
 use report::Reporter;
 use settings::{ELECTION_TICKS, Settings, TICK};
@@ -39,6 +41,7 @@ pub struct Node {
     raw: RawNode<Log>,
     settings: Settings,
     reporter: Reporter,
+    contract: Contract,
     connections: Connections,
     /// The seeded replacement for the library's election timeout.
     election_ticks: usize,
@@ -58,6 +61,8 @@ enum Proposal {
 struct Read {
     command: String,
     arrived: Duration,
+    /// The commit index when the read arrived.
+    commit: u64,
     index: Option<u64>,
 }
 
@@ -70,9 +75,12 @@ impl labrys::Node for Node {
         let log = Log::open(env.clone());
         let config = Config { applied: log.applied.index, ..settings::config(&env) };
         let logger = logger::of(&env);
+        let reporter = Reporter::new(env.clone(), &log);
+        let raw = RawNode::new(&config, log, &logger).expect("valid settings");
         let mut node = Node {
-            reporter: Reporter::new(env.clone(), &log),
-            raw: RawNode::new(&config, log, &logger).expect("valid settings"),
+            reporter,
+            contract: Contract::new(&raw.raft),
+            raw,
             settings: Settings::new(&env),
             env,
             election_ticks: ELECTION_TICKS,
@@ -86,6 +94,7 @@ impl labrys::Node for Node {
         node.env
             .set_timer(TICK_TIMER, Duration::from_nanos(node.env.random(TICK.as_nanos() as u64)));
         report::voters(&node.env, &node.raw.raft);
+        node.check_used_config(node.config(), "its stored snapshot");
         node.observe();
         node.process();
         node
@@ -119,6 +128,7 @@ impl Node {
                     // Voters would refuse a transferee of a lower priority.
                     self.raw.set_priority(i64::MAX);
                 }
+                self.contract.note_message(&message);
                 match self.raw.step(message) {
                     Ok(()) | Err(raft::Error::StepPeerNotFound) => {}
                     Err(error) => self.env.crash(&format!("step failed: {error}")),
@@ -144,7 +154,8 @@ impl Node {
                 self.env.reply(id, Reply::Ok(String::new()));
             }
             Input::Request { id, command } if Store::is_read(&command) && self.can_read() => {
-                self.reads.insert(id, Read { command, arrived: self.env.now(), index: None });
+                let (arrived, commit) = (self.env.now(), self.raw.raft.raft_log.committed);
+                self.reads.insert(id, Read { command, arrived, commit, index: None });
                 self.raw.read_index(encode_id(id));
             }
             // A forwarded proposal could be duplicated, and this store has no client sessions.
@@ -226,10 +237,28 @@ impl Node {
         if self.settings.max_padding > 0 && self.env.random(4) == 0 {
             command += &" ".repeat(self.env.random(self.settings.max_padding) as usize);
         }
-        match self.raw.propose(encode_id(id), command.into()) {
+        let entry =
+            Entry { context: encode_id(id).into(), data: command.into(), ..Entry::default() };
+        match self.check_proposal(&entry, |raw| raw.propose(encode_id(id), entry.data.to_vec())) {
             Ok(()) => drop(self.proposals.insert(id, proposal)),
             Err(error) => self.env.reply(id, Reply::Fail(error.to_string())),
         }
+    }
+
+    /// Makes a proposal on a leader, and checks its effect on the log.
+    fn check_proposal(
+        &mut self,
+        entry: &Entry,
+        propose: impl FnOnce(&mut RawNode<Log>) -> raft::Result<()>,
+    ) -> raft::Result<()> {
+        let last = self.raw.raft.raft_log.last_index();
+        let result = propose(&mut self.raw);
+        self.report(contract::check_proposal(
+            &self.raw.raft,
+            last,
+            result.is_ok().then_some(entry),
+        ));
+        result
     }
 
     /// Must follow every call that may change the library's state.
@@ -237,6 +266,17 @@ impl Node {
         // Like the library, draw a timeout for each new term and role, except for a pre-vote.
         if self.reporter.observe(&self.raw.raft) && self.raw.raft.state != StateRole::PreCandidate {
             self.election_ticks = ELECTION_TICKS + self.env.random(ELECTION_TICKS as u64) as usize;
+        }
+        if let Some(snapshot) = self.raw.snap() {
+            self.check_used_config(snapshot.get_metadata().get_conf_state(), "its new snapshot");
+        }
+        self.report(self.contract.check_status(&self.raw.raft, self.raw.store().applied.index));
+    }
+
+    fn report(&self, verdict: Verdict) {
+        if let Err((property, evidence)) = verdict {
+            let evidence = &format!("n{} {evidence}", self.env.id);
+            self.env.report(Event::Violation { property, evidence });
         }
     }
 

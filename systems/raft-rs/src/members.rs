@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use labrys::Event;
 use protobuf::Message as _;
 use raft::prelude::*;
 
+use crate::contract::Verdict;
 use crate::{Node, Proposal, STEP_DOWN_TIMER, report};
 
 impl Node {
@@ -15,13 +15,19 @@ impl Node {
         if self.settings.extra_calls && self.env.random(2) == 0 {
             // The library must refuse to nest joint configurations, or to leave a simple one.
             let invalid = self.difference(&goal).filter(|_| self.is_joint());
-            let _ = self.raw.propose_conf_change(vec![], invalid.unwrap_or_default());
+            self.propose_change(invalid.unwrap_or_default());
         }
         if let Some(change) = self.next_change(&goal).filter(|_| !self.config().auto_leave) {
-            // If the change is dropped, the request fails and is repeated.
-            let _ = self.raw.propose_conf_change(vec![], change);
+            self.propose_change(change);
         }
         self.propose(id, String::new(), Proposal::Members(goal));
+    }
+
+    fn propose_change(&mut self, change: ConfChangeV2) {
+        let data = change.write_to_bytes().unwrap().into();
+        let entry = Entry { entry_type: EntryType::EntryConfChangeV2, data, ..Entry::default() };
+        // If the change is dropped, its request fails and is repeated.
+        let _ = self.check_proposal(&entry, |raw| raw.propose_conf_change(vec![], change));
     }
 
     /// Returns the next step towards a configuration, which adds nodes before it removes any.
@@ -62,7 +68,10 @@ impl Node {
             Ok(config) => config,
             Err(error) => return self.env.crash(&format!("apply_conf_change failed: {error}")),
         };
-        self.check_voters(entry.index, &change, &config);
+        let (expected, source) =
+            (config_after(self.config(), &change), format!("entry {}", entry.index));
+        self.report(check_config(&config, &expected, &source));
+        self.check_used_config(&expected, &source);
         report::voters(&self.env, &self.raw.raft);
         self.raw.mut_store().applied.set_conf_state(config);
         self.observe(); // A smaller quorum may commit more entries.
@@ -73,25 +82,8 @@ impl Node {
         }
     }
 
-    /// Recomputes the voters after a change. All nodes would agree on a wrong result.
-    fn check_voters(&self, index: u64, change: &ConfChangeV2, result: &ConfState) {
-        let sorted = |nodes: &[u64]| BTreeSet::from_iter(nodes.iter().copied());
-        let mut voters = sorted(&self.config().voters);
-        let outgoing = change.enter_joint().map(|_| voters.clone()).unwrap_or_default();
-        for single in &change.changes {
-            match single.change_type {
-                ConfChangeType::AddNode => voters.insert(single.node_id),
-                _ => voters.remove(&single.node_id),
-            };
-        }
-        let (id, expected) = (self.env.id, [voters, outgoing]);
-        let actual = [sorted(&result.voters), sorted(&result.voters_outgoing)];
-        if actual != expected {
-            let evidence = &format!(
-                "n{id} counts the voters {actual:?}, but entry {index} gives {expected:?}"
-            );
-            self.env.report(Event::Violation { property: "Current Voters", evidence });
-        }
+    pub fn check_used_config(&self, expected: &ConfState, source: &str) {
+        self.report(check_config(&self.raw.raft.prs().conf().to_conf_state(), expected, source));
     }
 
     pub fn step_down_if_removed(&mut self) {
@@ -102,7 +94,7 @@ impl Node {
         }
     }
 
-    fn config(&self) -> &ConfState {
+    pub fn config(&self) -> &ConfState {
         self.raw.store().applied.get_conf_state()
     }
 }
@@ -116,4 +108,41 @@ fn membership(config: &ConfState, id: u64) -> ConfChangeType {
     } else {
         ConfChangeType::RemoveNode
     }
+}
+
+/// Recomputes the result of a change. All nodes would agree on a wrong result.
+fn config_after(before: &ConfState, change: &ConfChangeV2) -> ConfState {
+    let learners = [&before.learners[..], &before.learners_next].concat();
+    let mut after = ConfState::from((before.voters.clone(), learners));
+    if change.transition != ConfChangeTransition::Auto || change.changes.len() > 1 {
+        after.voters_outgoing = before.voters.clone();
+        after.auto_leave = change.transition != ConfChangeTransition::Explicit;
+    }
+    for &ConfChangeSingle { node_id: id, change_type, .. } in &change.changes {
+        for nodes in [&mut after.voters, &mut after.learners, &mut after.learners_next] {
+            nodes.retain(|node| *node != id);
+        }
+        match change_type {
+            ConfChangeType::AddNode => after.voters.push(id),
+            ConfChangeType::RemoveNode => {}
+            _ if after.voters_outgoing.contains(&id) => after.learners_next.push(id),
+            _ => after.learners.push(id),
+        }
+    }
+    after
+}
+
+/// Checks that a configuration of the library is the one that its source gives.
+pub fn check_config(actual: &ConfState, expected: &ConfState, source: &str) -> Verdict {
+    let [actual, expected] = [actual.clone(), expected.clone()].map(|mut c| {
+        for nodes in [&mut c.voters, &mut c.voters_outgoing, &mut c.learners, &mut c.learners_next]
+        {
+            nodes.sort();
+        }
+        c
+    });
+    if actual == expected {
+        return Ok(());
+    }
+    Err(("Current Voters", format!("uses {{{actual:?}}}, but {source} gives {{{expected:?}}}")))
 }

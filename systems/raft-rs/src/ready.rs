@@ -18,6 +18,7 @@ impl Node {
     pub fn process(&mut self) {
         while self.raw.has_ready() {
             let mut ready = self.raw.ready();
+            self.check_ready(&ready);
             let mut messages = ready.take_messages();
             if self.settings.send_before_sync {
                 messages.extend(ready.take_persisted_messages());
@@ -31,11 +32,14 @@ impl Node {
             }
             self.unapplied.extend(ready.take_committed_entries());
             for state in ready.take_read_states() {
+                let mut commit = 0;
                 if let Some(read) =
                     decode_id(&state.request_ctx).and_then(|id| self.reads.get_mut(&id))
                 {
                     read.index.get_or_insert(state.index);
+                    commit = read.commit;
                 }
+                self.report(self.contract.check_read(&self.raw.raft, &state, commit));
             }
             if self.settings.async_writes {
                 self.start_write(ready);
@@ -48,6 +52,12 @@ impl Node {
                 self.schedule(APPLY_TIMER, self.settings.apply_delay);
             }
         }
+        self.check_ready(&Ready::default()); // No change may be left.
+    }
+
+    fn check_ready(&mut self, ready: &Ready) {
+        let verdict = self.contract.check_ready(&self.raw.raft, ready);
+        self.report(verdict);
     }
 
     fn await_write(&mut self, mut ready: Ready) {
@@ -56,8 +66,11 @@ impl Node {
             self.env.report(Event::Durable(self.raw.store().last()));
         }
         self.send(ready.take_persisted_messages());
+        self.contract.note_synced(ready.number());
         let mut light = self.raw.advance_append(ready);
         self.observe();
+        let verdict = self.contract.check_light_ready(&self.raw.raft, &light);
+        self.report(verdict);
         if let Some(commit) = light.commit_index() {
             self.raw.mut_store().hard_state.commit = commit; // Written with the next record.
         }
@@ -85,6 +98,7 @@ impl Node {
             if write.must_sync {
                 self.env.report(Event::Durable(write.last));
             }
+            self.contract.note_synced(write.number);
             self.raw.on_persist_ready(write.number);
             self.observe();
             self.send(write.messages);

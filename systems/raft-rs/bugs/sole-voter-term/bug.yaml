@@ -7,4 +7,4 @@ upstream:
   status: no-report-found
   searched: 2026-12-29
 symptoms:
-  - {finding: monotone-term, set: {send-before-sync: "false"}, within: 3s}
+  - {finding: monotone-term, within: 1ms}

@@ -17,7 +17,7 @@ final class RustCodeTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @CsvSource({"sdk/rust, true", "systems/raft-rs, false", "systems/openraft, false"})
+  @CsvSource({"sdk/rust, true", "systems/raft-rs, true", "systems/openraft, false"})
   void checksCrate(String directory, boolean hasTests) throws Exception {
 
     // The features of openraft's adapter exclude each other.
