@@ -26,11 +26,13 @@ final class Journal implements RaftStore {
   private static final RaftModelFactory MODELS = new DefaultRaftModelFactory();
 
   private final Reporter out;
+  private final Contract contract;
 
-  private record Truncation(long index) implements Serializable {}
+  record Truncation(long index) implements Serializable {}
 
-  Journal(Reporter out) {
+  Journal(Reporter out, Contract contract) {
     this.out = out;
+    this.contract = contract;
   }
 
   /// Replays the file, and removes an incomplete last record.
@@ -45,7 +47,9 @@ final class Journal implements RaftStore {
     while (in.remaining() >= 4 && in.remaining() - 4 >= in.getInt(in.position())) {
       byte[] record = new byte[in.getInt()];
       in.get(record);
-      switch (Codec.decode(record)) {
+      Object value = Codec.decode(record);
+      contract.stored(value);
+      switch (value) {
         case RaftEndpointPersistentState state -> endpoint = state;
         case RaftGroupMembersView view -> members = view;
         case RaftTermPersistentState state -> term = state;
@@ -87,6 +91,7 @@ final class Journal implements RaftStore {
     byte[] record = Codec.encode(value);
     ByteBuffer framed = ByteBuffer.allocate(4 + record.length).putInt(record.length).put(record);
     out.accept(new Output.Append(FILE, framed.array()));
+    contract.stored(value);
   }
 
   @Override
@@ -127,14 +132,19 @@ final class Journal implements RaftStore {
   }
 
   @Override
-  public void truncateLogEntriesUntil(long index) {}
+  public void truncateLogEntriesUntil(long index) {
+    contract.deletedEntriesUntil(index);
+  }
 
   @Override
-  public void deleteSnapshotChunks(long index, int count) {}
+  public void deleteSnapshotChunks(long index, int count) {
+    contract.deletedChunks(index);
+  }
 
   @Override
   public void flush() {
     out.accept(new Output.Fsync());
     out.durable();
+    contract.flushed();
   }
 }

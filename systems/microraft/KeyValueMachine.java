@@ -12,22 +12,28 @@ final class KeyValueMachine implements StateMachine, InternalCommitAware {
 
   private final Map<String, String> values = new TreeMap<>();
   private final Reporter out;
+  private final Contract contract;
 
   /// A `get` that bypasses the log.
   record Query(long request, String command) {}
 
-  KeyValueMachine(Reporter out) {
+  KeyValueMachine(Reporter out, Contract contract) {
     this.out = out;
+    this.contract = contract;
   }
 
   @Override
   public Object runOperation(long index, Object operation) {
     if (operation instanceof Query(long request, String command)) {
       out.accept(new Event.Read(request));
-      return execute(command);
+      String value = execute(command);
+      contract.queried(index, operation, value);
+      return value;
     }
     out.applied(index);
-    return operation.equals(NO_OP) ? "" : execute((String) operation);
+    String result = operation.equals(NO_OP) ? "" : execute((String) operation);
+    contract.applied(index, operation, result);
+    return result;
   }
 
   private String execute(String command) {
@@ -53,12 +59,14 @@ final class KeyValueMachine implements StateMachine, InternalCommitAware {
   @Override
   public void onInternalCommit(long index) {
     out.applied(index);
+    contract.appliedConfiguration(index);
   }
 
   /// Produces two chunks, so that a snapshot is transferred in several messages.
   @Override
   public void takeSnapshot(long index, Consumer<Object> chunks) {
     out.accept(new Event.Digest(index, values.hashCode()));
+    contract.takingSnapshot(index);
     chunks.accept(values.keySet().toArray(String[]::new));
     chunks.accept(values.values().toArray(String[]::new));
   }
@@ -72,6 +80,7 @@ final class KeyValueMachine implements StateMachine, InternalCommitAware {
     }
     out.accept(new Event.Restore(index));
     out.accept(new Event.Digest(index, values.hashCode()));
+    contract.restored(index);
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.microraft.exception.CannotReplicateException;
 import io.microraft.exception.NotLeaderException;
 import io.microraft.executor.RaftNodeExecutor;
 import io.microraft.impl.RaftNodeImpl;
+import io.microraft.model.groupop.UpdateRaftGroupMembersOp;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.transport.Transport;
 import java.io.IOException;
@@ -45,6 +46,7 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
   private static final Instant BOOT_TIME = Instant.parse("2025-01-01T00:00:00Z");
 
   private final Reporter out = new Reporter();
+  private final Contract contract = new Contract(out);
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final Map<Integer, Runnable> timers = new HashMap<>();
   private int lastTimer;
@@ -67,6 +69,7 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
             Feature.CONFIG_AT_APPEND,
             Feature.TRANSFER,
             Feature.SNAPSHOT,
+            Feature.READ_INDEX,
             Feature.FLEXIBLE));
   }
 
@@ -92,13 +95,14 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
     while (!tasks.isEmpty()) {
       tasks.remove().run();
       out.poll();
+      contract.afterTask();
     }
   }
 
   private void start(Input.Start start) {
     reads = start.settings().get("reads");
     InstantSource clock = () -> BOOT_TIME.plusNanos(nowNanos * SPEEDUP);
-    Journal journal = new Journal(out);
+    Journal journal = new Journal(out, contract);
     RaftNode.RaftNodeBuilder builder =
         RaftNode.newBuilder()
             .setGroupId("group")
@@ -108,7 +112,8 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
             .setClock(clock.withZone(ZoneOffset.UTC))
             .setRandom(new Random(start.seed()))
             .setStore(journal)
-            .setStateMachine(new KeyValueMachine(out));
+            .setRaftNodeReportListener(contract::reported)
+            .setStateMachine(new KeyValueMachine(out, contract));
     List<RaftEndpoint> members = start.members().stream().<RaftEndpoint>map(Endpoint::new).toList();
     journal
         .recover(start.files().getOrDefault(Journal.FILE, new byte[0]))
@@ -119,6 +124,7 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
                     .setLocalEndpoint(new Endpoint(start.node()))
                     .setInitialGroupMembers(members));
     raft = builder.build();
+    contract.watch((RaftNodeImpl) raft);
     out.watch(((RaftNodeImpl) raft).state());
     raft.start()
         .exceptionally(failure -> {
@@ -142,11 +148,20 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
 
   private CompletableFuture<Ordered<Object>> request(long id, String command) {
     if (!command.startsWith("get ") || reads.equals("log")) {
-      return raft.replicate(command);
+      return replicate(command);
     }
     QueryPolicy policy = QueryPolicy.valueOf(reads.toUpperCase(Locale.ROOT));
-    return raft.query(
-        new KeyValueMachine.Query(id, command), policy, Optional.empty(), Optional.empty());
+    Object query = new KeyValueMachine.Query(id, command);
+    return contract.checked(
+        "Read Result",
+        raft.query(query, policy, Optional.empty(), Optional.empty()),
+        query::equals);
+  }
+
+  private CompletableFuture<Ordered<Object>> replicate(String command) {
+    // Different requests may have equal commands.
+    return contract.checked(
+        "Write Result", raft.replicate(command), operation -> operation == command);
   }
 
   /// Adds or removes one node. The simulator repeats the request until it succeeds.
@@ -161,18 +176,28 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
     List<Integer> removed = voters.stream().filter(node -> !wanted.contains(node)).toList();
     if (added.isEmpty() && removed.isEmpty() && raft.getStatus() == RaftNodeStatus.ACTIVE) {
       // The entry confirms that this node still leads.
-      reply(id, raft.replicate(KeyValueMachine.NO_OP));
+      reply(id, replicate(KeyValueMachine.NO_OP));
       return;
     }
-    long index = raft.getCommittedMembers().getLogIndex();
     if (!added.isEmpty()) {
-      raft.changeMembership(
-          new Endpoint(added.getFirst()), MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER, index);
+      changeMembership(
+          new Endpoint(added.getFirst()), MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
     } else if (!removed.isEmpty()) {
-      raft.changeMembership(
-          new Endpoint(removed.getFirst()), MembershipChangeMode.REMOVE_MEMBER, index);
+      changeMembership(new Endpoint(removed.getFirst()), MembershipChangeMode.REMOVE_MEMBER);
     }
     out.accept(Reply.fail(id, "a membership change is in progress"));
+  }
+
+  private void changeMembership(Endpoint member, MembershipChangeMode mode) {
+    contract.checked(
+        "Membership Result",
+        raft.changeMembership(member, mode, raft.getCommittedMembers().getLogIndex()),
+        operation ->
+            operation instanceof UpdateRaftGroupMembersOp change
+                && change.getEndpoint().equals(member)
+                && change.getMode() == mode
+                && change.getVotingMembers().contains(member)
+                    == (mode != MembershipChangeMode.REMOVE_MEMBER));
   }
 
   private void reply(long id, CompletableFuture<? extends Ordered<?>> future) {
@@ -209,6 +234,7 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
     Objects.requireNonNull(target, "target");
     out.accept(
         new Output.Send(Reporter.number(target), Codec.encode(message), Reporter.summary(message)));
+    contract.checkHardState();
   }
 
   @Override

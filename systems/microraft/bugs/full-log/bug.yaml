@@ -9,3 +9,4 @@ symptoms:
   - {finding: stuck-replica, version: "0.9"}
   - {finding: no-recovery, version: "0.9"}
   - {finding: failed-admin-operation, version: "0.9"}
+  - {finding: node-report, version: "0.9", within: 1s}

@@ -7,3 +7,4 @@ upstream:
   searched: 2026-12-28
 symptoms:
   - {finding: linearizable-reads, version: "0.7", set: {reads: linearizable}}
+  - {finding: read-quorum, version: "0.7", set: {reads: linearizable}}

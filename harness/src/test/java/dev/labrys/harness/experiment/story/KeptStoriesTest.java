@@ -81,7 +81,7 @@ final class KeptStoriesTest {
                     "keep the test again: its first run shows "
                         + stories.stream().map(each -> each.violation().title()).toList()));
     // Stack frames depend on the toolchain.
-    String text = StoryText.of(story).replaceAll("(?m)^\\s+at .*\n| +$", "");
+    String text = StoryText.of(story).replaceAll("(?m)^\\s+(log: )?at .*\n| +$", "");
     if (Boolean.getBoolean("golden.rewrite")) {
       Files.writeString(golden, text);
     }
