@@ -183,9 +183,23 @@ final class Journal implements RaftLog {
     start = id;
     highWatermark = Math.max(highWatermark, id.offset());
     batches.headMap(id.offset()).clear();
+    List<Integer> logged = votersBefore(id.offset());
+    voters.headMap(id.offset()).clear();
     snapshot.records().records().forEach(record -> trackVoters(id.offset() - 1, record));
+    // A fetched or recovered snapshot has no log to compare it with.
+    if (!logged.isEmpty() && !logged.equals(votersBefore(id.offset()))) {
+      out.fail(
+          "Latest Voters",
+          "stores the voters %s in a snapshot, but its log has %s there"
+              .formatted(votersBefore(id.offset()), logged));
+    }
     rewrite();
     return true;
+  }
+
+  private List<Integer> votersBefore(long offset) {
+    Map.Entry<Long, VoterSet> last = voters.lowerEntry(offset);
+    return last == null ? List.of() : Reporter.numbers(last.getValue());
   }
 
   private void rewrite() {

@@ -137,14 +137,11 @@ final class KRaftNode implements Node {
             log,
             loop,
             start.seed());
-    raft.initialize(
-        isDynamic ? Map.of() : addresses,
-        new VoteFile(start.files(), out),
-        new Metrics(loop),
-        _ -> {});
+    VoteFile votes = new VoteFile(start.files(), out);
+    raft.initialize(isDynamic ? Map.of() : addresses, votes, new Metrics(loop), _ -> {});
     raft.register(machine);
     quorum = Clients.quorum(raft);
-    out.watch(raft, log);
+    out.watch(raft, log, votes);
   }
 
   /// The timeouts are a tenth of Kafka's defaults.
@@ -214,7 +211,7 @@ final class KRaftNode implements Node {
 
   private void propose(long id, String command) {
     long offset = raft.prepareAppend(quorum.epoch(), List.of(command));
-    machine.replyOnCommit(new OffsetAndEpoch(offset, quorum.epoch()), id);
+    machine.replyOnCommit(new OffsetAndEpoch(offset, quorum.epoch()), id, command);
     raft.schedulePreparedAppend();
   }
 

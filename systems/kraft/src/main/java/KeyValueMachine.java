@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.BatchReader;
+import org.apache.kafka.raft.LeaderAndEpoch;
 import org.apache.kafka.raft.RaftClient;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.SnapshotReader;
@@ -17,9 +18,11 @@ final class KeyValueMachine implements RaftClient.Listener<String> {
   static final String NO_OP = "no-op";
 
   private final Map<String, String> values = new TreeMap<>();
-  private final Map<OffsetAndEpoch, Long> requests = new HashMap<>();
+  private final Map<OffsetAndEpoch, Request> requests = new HashMap<>();
   private final Reporter out;
   private OffsetAndEpoch applied = new OffsetAndEpoch(0, 0);
+
+  private record Request(long id, String command) {}
 
   KeyValueMachine(Reporter out) {
     this.out = out;
@@ -30,8 +33,8 @@ final class KeyValueMachine implements RaftClient.Listener<String> {
     return applied;
   }
 
-  void replyOnCommit(OffsetAndEpoch position, long request) {
-    requests.put(position, request);
+  void replyOnCommit(OffsetAndEpoch position, long request, String command) {
+    requests.put(position, new Request(request, command));
   }
 
   @Override
@@ -48,9 +51,15 @@ final class KeyValueMachine implements RaftClient.Listener<String> {
           commands.isEmpty() ? NO_OP : commands.get((int) (offset - batch.baseOffset()));
       out.accept(new Event.Apply(offset + 1, command.hashCode()));
       String result = command.equals(NO_OP) ? "" : execute(command);
-      Long request = requests.remove(new OffsetAndEpoch(offset, batch.epoch()));
+      Request request = requests.remove(new OffsetAndEpoch(offset, batch.epoch()));
       if (request != null) {
-        out.accept(Reply.ok(request, result));
+        if (!request.command().equals(command)) {
+          out.fail(
+              "Write Result",
+              "commits '%s' at the offset %d, which it returned for '%s'"
+                  .formatted(command, offset, request.command()));
+        }
+        out.accept(Reply.ok(request.id(), result));
       }
     }
     applied = new OffsetAndEpoch(batch.lastOffset() + 1, batch.epoch());
@@ -93,6 +102,11 @@ final class KeyValueMachine implements RaftClient.Listener<String> {
     }
     out.accept(new Event.Restore(applied.offset()));
     out.accept(new Event.Digest(applied.offset(), values.hashCode()));
+  }
+
+  @Override
+  public void handleLeaderChange(LeaderAndEpoch change) {
+    out.checkLeaderChange(change, applied.epoch());
   }
 
   @Override
