@@ -39,6 +39,8 @@ struct node {
     raft_io_recv_cb receive;
     unsigned tick_millis;
     raft_term stored_term;
+    raft_id stored_vote;
+    uint64_t applied_configuration; /* its hash */
     raft_index reported_applied;
     struct queue ready;  /* completed at the end of the current handler */
     struct queue writes; /* completed by syncs, in order */
@@ -132,7 +134,54 @@ static void report_state(struct node *node)
         const struct raft_entry *entry = storage_entry(&node->storage, ++node->reported_applied);
         if (entry != NULL) {
             labrys_apply(node->reported_applied, hash_of(entry->type, entry->buf));
+            if (entry->type == RAFT_CHANGE) {
+                node->applied_configuration = hash_of(RAFT_CHANGE, entry->buf);
+            }
         }
+    }
+}
+
+static void expect(const struct node *node, const char *property, const char *subject,
+                   unsigned long long actual, unsigned long long expected)
+{
+    if (actual != expected) {
+        char text[200];
+        snprintf(text, sizeof text, "n%llu has %llu as the %s, instead of %llu", node->raft.id,
+                 actual, subject, expected);
+        labrys_violation(property, text);
+    }
+}
+
+/* The library must have passed its state to the storage before it sends a message or returns. */
+static void check_storage(struct node *node)
+{
+    expect(node, "Hard State", "stored term", node->stored_term, node->raft.current_term);
+    expect(node, "Hard State", "stored vote", node->stored_vote, node->raft.voted_for);
+    expect(node, "Stored Log", "last stored index", storage_last_index(&node->storage),
+           raft_last_index(&node->raft));
+}
+
+static uint64_t hash_of_configuration(const struct raft_snapshot *snapshot)
+{
+    struct raft_buffer encoded;
+    raft_configuration_encode(&snapshot->configuration, &encoded);
+    uint64_t hash = hash_of(RAFT_CHANGE, encoded);
+    raft_free(encoded.base);
+    return hash;
+}
+
+/* A node's own snapshot must describe its last applied entry (Raft paper, §7). */
+static void check_snapshot(const struct node *node, const struct raft_snapshot *snapshot)
+{
+    expect(node, "Stored Snapshot", "index of a snapshot", snapshot->index, node->reported_applied);
+    expect(node, "Stored Snapshot", "term of a snapshot", snapshot->term,
+           storage_term(&node->storage, snapshot->index));
+    if (hash_of_configuration(snapshot) != node->applied_configuration) {
+        char text[200];
+        snprintf(text, sizeof text,
+                 "n%llu stores a snapshot up to entry %llu with a configuration other than the "
+                 "last one up to that entry", node->raft.id, snapshot->index);
+        labrys_violation("Snapshot Configuration", text);
     }
 }
 
@@ -191,7 +240,7 @@ static void store_vote(struct node *node, raft_term term, raft_id vote)
 {
     struct labrys_buffer file = {0};
     labrys_put_number(&file, node->stored_term = term);
-    labrys_put_number(&file, vote);
+    labrys_put_number(&file, node->stored_vote = vote);
     labrys_replace("vote", labrys_contents(&file));
     labrys_fsync();
     labrys_free(file.data);
@@ -232,7 +281,7 @@ static int io_load(struct raft_io *io, raft_term *term, raft_id *vote,
     struct storage *storage = &node->storage;
     struct labrys_bytes file = labrys_file("vote");
     *term = node->stored_term = file.size > 0 ? labrys_take_number(&file) : node->stored_term;
-    *vote = file.size > 0 ? labrys_take_number(&file) : 0;
+    *vote = node->stored_vote = file.size > 0 ? labrys_take_number(&file) : 0;
     *snapshot = storage_snapshot(storage);
     *start_index = storage->offset + 1;
 
@@ -247,6 +296,7 @@ static int io_load(struct raft_io *io, raft_term *term, raft_id *vote,
 
     if (*snapshot != NULL) {
         labrys_snapshot(storage->snapshot_index, storage->snapshot_term);
+        node->applied_configuration = hash_of_configuration(*snapshot);
     }
     report_entries(node, storage->snapshot_index + 1);
     return 0;
@@ -279,6 +329,7 @@ static int io_send(struct raft_io *io, struct raft_io_send *request,
     code_message(&(struct codec){.output = &data}, &copy);
     labrys_send((int)message->server_id, labrys_contents(&data), &summary);
     labrys_free(data.data);
+    check_storage(node);
     if (callback != NULL) {
         push(&node->ready, (struct pending){.kind = SEND, .request = request, .sent = callback});
     }
@@ -318,6 +369,9 @@ static int io_snapshot_put(struct raft_io *io, unsigned trailing,
     report_state(node);
     if (trailing == 0) {
         labrys_snapshot(snapshot->index, snapshot->term);
+        node->applied_configuration = hash_of_configuration(snapshot);
+    } else {
+        check_snapshot(node, snapshot);
     }
     storage_compact(&node->storage, snapshot, trailing);
     push(&node->writes, (struct pending){.kind = trailing == 0 ? INSTALL_SNAPSHOT : TAKE_SNAPSHOT,
@@ -376,6 +430,7 @@ static void finish(struct node *node)
         labrys_crash("libraft shut itself down (RAFT_UNAVAILABLE)");
     } else {
         report_state(node);
+        check_storage(node);
     }
 }
 
@@ -423,6 +478,7 @@ struct call {
     };
     struct node *node;
     uint64_t id;
+    raft_index index; /* where its entry must be appended */
     char read[];
 };
 
@@ -430,6 +486,8 @@ static void on_applied(struct raft_apply *request, int status, void *result)
 {
     struct call *call = (struct call *)request;
     if (status == 0) {
+        expect(call->node, "Write Result", "index of a completed command",
+               call->node->reported_applied, call->index);
         labrys_ok(call->id, result);
     } else {
         labrys_unknown(call->id, raft_strerror(status));
@@ -469,6 +527,7 @@ static void on_request(void *self, uint64_t id, const char *command)
     struct call *call = labrys_alloc(sizeof *call + (is_read ? strlen(command) + 1 : 0));
     call->node = node;
     call->id = id;
+    call->index = storage_last_index(&node->storage) + 1;
     struct raft_buffer data = {0};
     int error;
     if (is_read) {
@@ -479,6 +538,8 @@ static void on_request(void *self, uint64_t id, const char *command)
         error = raft_apply(&node->raft, &call->apply, &data, 1, on_applied);
     }
     if (error != 0) {
+        expect(node, "Write Result", "last index after a rejected request",
+               storage_last_index(&node->storage), call->index - 1);
         reject(node, id, error);
         labrys_free(data.base);
         labrys_free(call);
