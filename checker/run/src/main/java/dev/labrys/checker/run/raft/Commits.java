@@ -34,6 +34,9 @@ final class Commits {
 
   private boolean isCommitUnknown;
 
+  /// The end of the snapshots that nodes restored before the first election.
+  private long bootstrapIndex;
+
   private record Observation(NodeView node, long hash) {}
 
   private record Command(long session, long sequence) {}
@@ -56,15 +59,15 @@ final class Commits {
   /// Checks the node's current state against the one before it.
   void state(NodeView node, Event.State before) {
     long index = node.state.commitIndex();
-    if (index == Event.State.UNKNOWN_COMMIT) {
-      isCommitUnknown = true;
-      return;
-    }
     boolean hasLog = features.contains(Feature.LOG);
     if (hasLog
         && node.isLeader()
         && (before.role() != Event.Role.LEADER || before.term() != node.state.term())) {
-      requireComplete(node, committed.lastIndexBy(node.state.term() - 1));
+      requireComplete(node);
+    }
+    if (index == Event.State.UNKNOWN_COMMIT) {
+      isCommitUnknown = true;
+      return;
     }
     if (index < before.commitIndex()) {
       waivers.raise(
@@ -183,7 +186,11 @@ final class Commits {
     }
   }
 
-  private void requireComplete(NodeView leader, long index) {
+  /// Checks the log of a new leader, or of one that resumes its term. Without a global order, a
+  /// commit in its own term may have come later.
+  private void requireComplete(NodeView leader) {
+    long term = leader.state.term();
+    long index = committed.lastIndexBy(features.contains(Feature.UNORDERED) ? term - 1 : term);
     if (!committed.isIn(leader.log, index)) {
       throw Invariant.LEADER_COMPLETENESS
           .violated(
@@ -233,8 +240,8 @@ final class Commits {
                   node)
               .about(index));
     }
-    if (!node.isQuorum(hasStored)
-        && !(features.contains(Feature.FLEXIBLE) && node.intersectsEveryQuorum(hasStored))) {
+    IntPredicate isLeader = voter -> voter == node.number();
+    if (!isCommitQuorum(node, hasStored)) {
       List<NodeView> replicas =
           nodes.stream().filter(each -> logs.isReplica(node, each, entry)).toList();
       waivers.raise(
@@ -245,8 +252,17 @@ final class Commits {
                           node, term, entry, describeReplicas(), replicas, node.describeVoters()),
                   node)
               .about(index));
+    } else if (!isCommitQuorum(node, hasStored.and(isLeader.negate()))
+        && !isCommitQuorum(node, isLeader)) {
+      // A leader that is a quorum by itself may commit in memory.
+      logs.countedItself(node, index);
     }
     requireInLaterLeaders(node, entry, term);
+  }
+
+  private boolean isCommitQuorum(NodeView leader, IntPredicate test) {
+    return leader.isQuorum(test)
+        || (features.contains(Feature.FLEXIBLE) && leader.intersectsEveryMajority(test));
   }
 
   /// Returns the words that introduce the replicas of an entry in a message. They claim no more
@@ -322,6 +338,18 @@ final class Commits {
               node)
           .about(entry.index());
     }
+    if (isCommitUnknown && !features.contains(Feature.UNORDERED)) {
+      inferCommit(node, entry);
+    }
+  }
+
+  /// Takes an applied entry as committed. Which leader has committed it is unknown, so only those
+  /// of terms that have had no leader yet are sure to have it.
+  private void inferCommit(NodeView node, Event.Apply apply) {
+    Event.Entry entry = node.log.entry(apply.index());
+    if (apply.index() > committed.lastIndex() && entry != null && entry.hash() == apply.hash()) {
+      committed.advance(node.log, apply.index(), elections.lastLedTerm());
+    }
   }
 
   void restore(NodeView node, long index) {
@@ -332,6 +360,11 @@ final class Commits {
                   .formatted(node, node.applied, index),
               node)
           .about(node.applied);
+    }
+    if (!elections.hasHadLeader()) {
+      bootstrapIndex = Math.max(bootstrapIndex, index);
+    } else if (index > bootstrapIndex) {
+      requireCommitted(node, index, "restored a snapshot at");
     }
     node.applied = index;
   }

@@ -3,11 +3,15 @@ package dev.labrys.checker.run.raft;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Summary;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +20,16 @@ final class Elections {
   private final Waivers waivers;
   private final Set<Feature> features;
   private final List<NodeView> nodes;
-  private final Map<Long, NodeView> leaders = new HashMap<>();
+  private final NavigableMap<Long, NodeView> leaders = new TreeMap<>();
 
   /// The candidate of each vote that was sent.
   private final Map<Ballot, Integer> votes = new HashMap<>();
 
   /// Every vote request that was received, and why it must be refused.
-  private final Map<VoteRequest, Eligibility> requests = new HashMap<>();
+  private final NavigableMap<VoteRequest, Eligibility> requests = new TreeMap<>(VoteRequest.ORDER);
+
+  /// The requests that were granted before their candidate was elected.
+  private final Set<VoteRequest> granted = new HashSet<>();
 
   /// The votes that candidates have received, which stand in for [#votes] without a global order.
   private final Set<VoteRequest> receivedVotes = new HashSet<>();
@@ -39,9 +46,15 @@ final class Elections {
 
   private record Ballot(int voter, long term) {}
 
-  private record VoteRequest(Ballot ballot, int candidate) {}
+  private record VoteRequest(Ballot ballot, int candidate) {
+    static final Comparator<VoteRequest> ORDER =
+        Comparator.comparingInt((VoteRequest request) -> request.ballot.voter())
+            .thenComparingLong(request -> request.ballot.term())
+            .thenComparingInt(VoteRequest::candidate);
+  }
 
-  /// The ends of both logs when a vote was requested.
+  /// The ends of both logs when a vote was requested. The voter's includes the entries that it has
+  /// since acknowledged in an earlier term.
   private record Eligibility(Position candidate, Position voter) {
     boolean isUpToDate() {
       return !candidate.isBehind(voter);
@@ -56,6 +69,11 @@ final class Elections {
 
   boolean hasHadLeader() {
     return !leaders.isEmpty();
+  }
+
+  /// Returns the highest term that has had a leader, or 0.
+  long lastLedTerm() {
+    return leaders.isEmpty() ? 0 : leaders.lastKey();
   }
 
   @Nullable NodeView leader(long term) {
@@ -181,6 +199,39 @@ final class Elections {
                       : "; its own vote went to n" + votes.get(new Ballot(node.number(), term))),
           node);
     }
+    if (features.contains(Feature.MESSAGES) && !features.contains(Feature.UNORDERED)) {
+      requireVotesForItsLog(node, term);
+    }
+  }
+
+  /// Checks that a winner does not depend on votes that were granted to a longer log, which it may
+  /// have had before a restart.
+  private void requireVotesForItsLog(NodeView winner, long term) {
+    long index = winner.log.lastIndex();
+    // It may already have reported its first entries as the leader.
+    while (index > winner.log.snapshot().index() && winner.log.termAt(index) == term) {
+      index--;
+    }
+    Position end = winner.log.at(index);
+    IntPredicate isAhead =
+        voter -> {
+          Eligibility logs =
+              requests.get(new VoteRequest(new Ballot(voter, term), winner.number()));
+          return logs != null && logs.voter().term() < term && end.isBehind(logs.voter());
+        };
+    if (!winner.isQuorum(voter -> hasVoted(voter, winner, term) && !isAhead.test(voter))) {
+      List<NodeView> ahead =
+          nodes.stream()
+              .filter(each -> hasVoted(each.number(), winner, term) && isAhead.test(each.number()))
+              .toList();
+      waivers.raise(
+          Invariant.VOTE_GRANTING
+              .violated(
+                  "%s, whose log ends at entry %s, needed the votes of %s to win term %d, but their logs were more up to date"
+                      .formatted(winner, end, ahead, term),
+                  winner)
+              .about(index + 1));
+    }
   }
 
   private boolean hasVoted(int voter, NodeView candidate, long term) {
@@ -205,7 +256,10 @@ final class Elections {
       requests.merge(
           new VoteRequest(new Ballot(node.number(), message.term()), from),
           new Eligibility(new Position(message.index(), message.logTerm()), logEnd(node)),
-          (earlier, now) -> earlier.isUpToDate() ? earlier : now);
+          (earlier, now) ->
+              earlier.isUpToDate()
+                  ? new Eligibility(earlier.candidate().max(now.candidate()), earlier.voter())
+                  : now);
     }
   }
 
@@ -214,6 +268,29 @@ final class Elections {
   private Position logEnd(NodeView voter) {
     return voter.log.at(
         features.contains(Feature.DURABLE) ? voter.durableIndex : voter.log.lastIndex());
+  }
+
+  /// Notes that `voter` has acknowledged an entry in `term`. Its votes in later terms must respect
+  /// that entry, whether it sends them before or after the acknowledgment.
+  void acknowledged(NodeView voter, long term, Position entry) {
+    VoteRequest first = new VoteRequest(new Ballot(voter.number(), term + 1), 0);
+    VoteRequest end = new VoteRequest(new Ballot(voter.number(), Long.MAX_VALUE), 0);
+    for (Map.Entry<VoteRequest, Eligibility> each : requests.subMap(first, end).entrySet()) {
+      VoteRequest request = each.getKey();
+      Position candidate = each.getValue().candidate();
+      each.setValue(new Eligibility(candidate, each.getValue().voter().max(entry)));
+      if (granted.contains(request) && candidate.isBehind(entry)) {
+        NodeView other = nodes.get(request.candidate() - 1);
+        waivers.raise(
+            Invariant.VOTE_GRANTING
+                .violated(
+                    "%s voted in term %d for %s, whose log ends at entry %s, and then acknowledged entry %s in term %d"
+                        .formatted(voter, request.ballot().term(), other, candidate, entry, term),
+                    voter,
+                    other)
+                .about(entry.index()));
+      }
+    }
   }
 
   /// Performs a change of a log. If it removes entries, requests that may still be queued on that
@@ -280,8 +357,13 @@ final class Elections {
   }
 
   private void requireUpToDate(NodeView voter, int candidate, long term) {
-    Eligibility logs = requests.get(new VoteRequest(new Ballot(voter.number(), term), candidate));
-    if (logs != null && !logs.isUpToDate() && !isLeader(candidate, term)) {
+    VoteRequest request = new VoteRequest(new Ballot(voter.number(), term), candidate);
+    Eligibility logs = requests.get(request);
+    if (logs == null || isLeader(candidate, term)) {
+      return;
+    }
+    granted.add(request);
+    if (!logs.isUpToDate()) {
       waivers.raise(
           Invariant.VOTE_GRANTING
               .violated(

@@ -24,6 +24,9 @@ final class Logs {
   /// which Log Matching follows by induction.
   private final Map<Position, Origin> origins = new HashMap<>();
 
+  /// The last entry of each term that has reached a second node.
+  private final Map<Long, Position> lastReplicated = new HashMap<>();
+
   private final Map<NodeView, Obligations> obligations = new HashMap<>();
 
   /// The highest index that each follower has acknowledged to a leader.
@@ -63,7 +66,8 @@ final class Logs {
 
     private long storedAtCrash;
 
-    /// The prefix of its log that the node has acknowledged in any term.
+    /// The prefix of its log that the node has acknowledged in any term, or has counted for a
+    /// commit as the leader.
     private long acknowledgedIndex;
 
     /// The committed prefix that the node must have after a restart.
@@ -111,14 +115,23 @@ final class Logs {
       return;
     }
     truncate(node, entry.index());
-    requireSameAsElsewhere(node, entry, node.log.termAt(entry.index() - 1));
+    long previousTerm = node.log.termAt(entry.index() - 1);
+    requireSameAsElsewhere(node, entry, previousTerm);
+    if (entry.term() < previousTerm) {
+      throw Invariant.LOG_MATCHING
+          .violated(
+              "%s appended entry %s after an entry of the later term %d"
+                  .formatted(node, new Position(entry.index(), entry.term()), previousTerm),
+              node)
+          .about(entry.index(), entry.index() - 1);
+    }
     node.log.append(entry);
   }
 
   private void requireSameAsElsewhere(NodeView node, Event.Entry entry, long previousTerm) {
     Position position = new Position(entry.index(), entry.term());
     Origin origin = origins.get(position);
-    // A sole voter may lead a term again after a restart, and reuse the indexes that it lost.
+    // A leader may resume its term after a restart, and reuse the indexes that only it had.
     if (origin == null
         || (!origin.isReplicated
             && origin.creator.equals(node)
@@ -149,8 +162,9 @@ final class Logs {
               node,
               origin.creator)
           .about(entry.index(), entry.index() - 1);
-    } else {
-      origin.isReplicated |= !origin.creator.equals(node);
+    } else if (!origin.creator.equals(node)) {
+      origin.isReplicated = true;
+      lastReplicated.merge(entry.term(), position, Position::max);
     }
   }
 
@@ -289,15 +303,50 @@ final class Logs {
     return features.contains(Feature.DURABLE) ? node.durableIndex : node.log.lastIndex();
   }
 
-  void sent(NodeView node, NodeView leader, Summary message) {
-    // A response may be sent after the node has moved on to a later term and another log.
-    if (message.kind() != Summary.Kind.APPEND_RESPONSE
-        || !message.isOk()
-        || !features.contains(Feature.LOG)
-        || !features.contains(Feature.STATE)
-        || message.term() != node.state.term()) {
+  /// Notes that a commit up to `index` needed the leader's own copy, which it must therefore keep.
+  void countedItself(NodeView leader, long index) {
+    of(leader).acknowledgedIndex = Math.max(of(leader).acknowledgedIndex, index);
+  }
+
+  void sent(NodeView node, NodeView receiver, Summary message) {
+    if (!features.contains(Feature.LOG)) {
       return;
     }
+    // A former leader may still send requests, but only from the log that it had in their term.
+    if (message.kind() == Summary.Kind.APPEND_REQUEST
+        && message.index() > 0
+        && message.logTerm() > message.term()) {
+      throw Invariant.LOG_MATCHING
+          .violated(
+              "%s asked %s in term %d to follow entry %s, but the leader of that term can't have had an entry of a later term"
+                  .formatted(
+                      node,
+                      receiver,
+                      message.term(),
+                      new Position(message.index(), message.logTerm())),
+              node)
+          .about(message.index());
+    }
+    if (message.kind() == Summary.Kind.APPEND_RESPONSE
+        && message.isOk()
+        && features.contains(Feature.STATE)
+        && (message.term() == node.state.term() || isStillInLog(node, message))) {
+      accepted(node, receiver, message);
+    }
+  }
+
+  /// Returns whether a node has kept the entry that it acknowledges in an earlier term. A response
+  /// may be sent after the node has moved on to another log, so only an entry of the response's
+  /// term is sure to be the one that it means.
+  private boolean isStillInLog(NodeView node, Summary response) {
+    Position entry = new Position(response.index(), response.term());
+    return response.term() < node.state.term()
+        && entry.index() > node.log.snapshot().index()
+        && node.log.covers(entry)
+        && !of(node).keptBefore.containsKey(entry);
+  }
+
+  private void accepted(NodeView node, NodeView leader, Summary message) {
     long index = message.index();
     // Committed entries are safe on other nodes, so a follower may confirm them from memory.
     if (index
@@ -318,8 +367,12 @@ final class Logs {
       return;
     }
     Position entry = node.log.at(index);
-    if (entry.term() != LogView.UNKNOWN) {
+    if (entry.term() != LogView.UNKNOWN && message.term() == node.state.term()) {
       acknowledged(node, leader, message, entry);
+    }
+    // The entries of a snapshot are committed, so no vote can endanger them.
+    if (index > node.log.snapshot().index()) {
+      elections.acknowledged(node, message.term(), entry);
     }
   }
 
@@ -405,6 +458,16 @@ final class Logs {
               node)
           .about(nodeObligations.removedAsLeader.index());
     }
+    // A leader that resumes its term after a restart would reuse the index.
+    Position replicated = lastReplicated.getOrDefault(node.state.term(), Position.ZERO);
+    if (isOrdered && node.isLeader() && !node.log.covers(replicated)) {
+      throw Invariant.LEADER_APPEND_ONLY
+          .violated(
+              "%s leads term %d without entry %s, which it has replicated; its log ends at entry %s"
+                  .formatted(node, node.state.term(), replicated, node.log.last()),
+              node)
+          .about(replicated.index());
+    }
   }
 
   private void requireKept(NodeView node, Obligations nodeObligations) {
@@ -413,20 +476,8 @@ final class Logs {
       // It stored a later leader's entries, but crashed before it stored that term.
       nodeObligations.acknowledged = Position.ZERO;
     }
-    if (node.state.term() == nodeObligations.acknowledgedInTerm
-        && !node.log.covers(nodeObligations.acknowledged)) {
-      waivers.raise(
-          Invariant.LOG_DURABILITY
-              .violated(
-                  "%s acknowledged entry %s in term %d, and %s it in the same term; its log ends at entry %s"
-                      .formatted(
-                          node,
-                          nodeObligations.acknowledged,
-                          nodeObligations.acknowledgedInTerm,
-                          verb,
-                          node.log.last()),
-                  node)
-              .about(nodeObligations.acknowledged.index()));
+    if (node.state.term() == nodeObligations.acknowledgedInTerm) {
+      requireAcknowledged(node, verb + " it in the same term");
     }
     // A node in an earlier term may still accept other entries from an earlier leader.
     long required =
@@ -443,8 +494,25 @@ final class Logs {
                   node)
               .about(required));
     }
+    // Only the leader of a later term can replace an acknowledged entry.
+    if (isOrdered && elections.lastLedTerm() <= nodeObligations.acknowledgedInTerm) {
+      requireAcknowledged(node, verb + " it before any later term had a leader");
+    }
     if (node.isRecovering) {
       nodeObligations.acknowledgedIndex = required;
+    }
+  }
+
+  private void requireAcknowledged(NodeView node, String loss) {
+    Position entry = of(node).acknowledged;
+    if (!node.log.covers(entry)) {
+      waivers.raise(
+          Invariant.LOG_DURABILITY
+              .violated(
+                  "%s acknowledged entry %s in term %d, and %s; its log ends at entry %s"
+                      .formatted(node, entry, of(node).acknowledgedInTerm, loss, node.log.last()),
+                  node)
+              .about(entry.index()));
     }
   }
 

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -16,9 +17,6 @@ import java.util.stream.Stream;
 
 /// Checks that nodes use the configurations in their logs, and that leaders change them safely.
 final class Memberships {
-  /// The maximum number of nodes for which quorums are compared, which is done by enumeration.
-  private static final int MAX_COMPARED_NODES = 12;
-
   private final Waivers waivers;
   private final Set<Feature> features;
   private final int nodes;
@@ -41,7 +39,7 @@ final class Memberships {
   private long firstLedTerm = Long.MAX_VALUE;
   Event.Members initial;
 
-  /// Voters that differ from those of a node's last configuration entry.
+  /// Voters that differ from those of the configuration entry that a node must use.
   ///
   /// @param lastIndex the end of its log when they were first seen
   private record Mismatch(Position entry, Event.Members used, long lastIndex) {}
@@ -91,14 +89,12 @@ final class Memberships {
     if (node.isLeader()) {
       firstLedTerm = Math.min(firstLedTerm, node.state.term());
     }
-    if (entries.isEmpty()
-        || node.state.role() == Event.Role.FOLLOWER
+    if (node.state.role() == Event.Role.FOLLOWER
         || (node.state.role() == before.role() && node.state.term() == before.term())) {
       return;
     }
-    effectiveIndex(node)
-        .ifPresent(index -> {
-          Position used = latest(node, Math.max(index, node.log.snapshot().index()));
+    effectiveEntry(node)
+        .ifPresent(used -> {
           requireVoters(node, used, "takes part in an election");
           if (node.isLeader()) {
             requireRecent(node, used);
@@ -113,10 +109,7 @@ final class Memberships {
   /// Checks the voters of a node in any role. They are no longer being updated if they outlast both
   /// the arrival and the application of a later entry.
   void applied(NodeView node) {
-    if (entries.isEmpty() || !features.contains(Feature.CONFIG_AT_APPEND)) {
-      return;
-    }
-    Position entry = latest(node, node.log.lastIndex());
+    Position entry = effectiveEntry(node).orElse(Position.ZERO);
     Mismatch first = mismatches.get(node);
     if (entry.index() == 0 || !isDeclared(entry) || isSame(members(entry), node.members())) {
       mismatches.remove(node);
@@ -134,11 +127,22 @@ final class Memberships {
     return effectiveIndex(node).isPresent();
   }
 
+  /// Returns the configuration entry that a node must use, if the adapter reports such entries and
+  /// says when they take effect.
+  private Optional<Position> effectiveEntry(NodeView node) {
+    OptionalLong index = effectiveIndex(node);
+    return entries.isEmpty() || index.isEmpty()
+        ? Optional.empty()
+        : Optional.of(latest(node, Math.max(index.getAsLong(), node.log.snapshot().index())));
+  }
+
   private OptionalLong effectiveIndex(NodeView node) {
     if (features.contains(Feature.CONFIG_AT_APPEND)) {
       return OptionalLong.of(node.log.lastIndex());
     }
-    if (features.contains(Feature.CONFIG_AT_COMMIT)) {
+    if (features.contains(Feature.CONFIG_AT_COMMIT)
+        && features.contains(Feature.STATE)
+        && node.state.commitIndex() != Event.State.UNKNOWN_COMMIT) {
       return OptionalLong.of(node.state.commitIndex());
     }
     return features.contains(Feature.CONFIG_AT_APPLY)
@@ -289,12 +293,13 @@ final class Memberships {
     return !members(entry).voters().isEmpty() && !firstUsers.containsKey(entry);
   }
 
+  /// Returns whether two configurations have disjoint quorums. A cluster has at most 15 nodes, so
+  /// it can try every split.
   private boolean mayDisagree(Event.Members first, Event.Members second) {
-    return nodes <= MAX_COMPARED_NODES
-        && IntStream.range(0, 1 << nodes)
-            .<IntPredicate>mapToObj(subset -> node -> (subset & (1 << (node - 1))) != 0)
-            .anyMatch(
-                side -> NodeView.isQuorum(first, side) && NodeView.isQuorum(second, side.negate()));
+    return IntStream.range(0, 1 << nodes)
+        .<IntPredicate>mapToObj(subset -> node -> (subset & (1 << (node - 1))) != 0)
+        .anyMatch(
+            side -> NodeView.isQuorum(first, side) && NodeView.isQuorum(second, side.negate()));
   }
 
   private static boolean isSame(Event.Members first, Event.Members second) {

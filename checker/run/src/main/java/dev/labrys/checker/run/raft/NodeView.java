@@ -79,8 +79,15 @@ final class NodeView {
   }
 
   /// Returns whether `test` holds for some node in every majority of the node's voters.
-  boolean intersectsEveryQuorum(IntPredicate test) {
-    return !isQuorum(members, test.negate()) || !isQuorum(membersBefore, test.negate());
+  boolean intersectsEveryMajority(IntPredicate test) {
+    return intersectsEveryMajority(members, test) || intersectsEveryMajority(membersBefore, test);
+  }
+
+  /// Returns whether `test` holds for at least half of the voters. In a joint configuration, that
+  /// applies to both sets, because other nodes may use either set alone.
+  static boolean intersectsEveryMajority(Event.Members members, IntPredicate test) {
+    return !isMajority(members.voters(), test.negate())
+        && !isMajority(members.outgoing(), test.negate());
   }
 
   static boolean isQuorum(Event.Members members, IntPredicate test) {

@@ -9,6 +9,11 @@ record Position(long index, long term) {
     return term != other.term ? term < other.term : index < other.index;
   }
 
+  /// Returns the more up to date of this position and `other`.
+  Position max(Position other) {
+    return isBehind(other) ? other : this;
+  }
+
   @Override
   public String toString() {
     return "%d (term %d)".formatted(index, term);

@@ -6,13 +6,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// Checks that a leader has heard from half of its voters between the arrival of a read and its
 /// reply. Otherwise, it can't know that it has no successor, even if it has none in this run.
 ///
-/// Any message of its term or an earlier one counts, because designs differ in which they use. Time
-/// is measured in messages sent, as in [Envelope#number].
+/// Any message of its term or an earlier one counts, because designs differ in which they use. A
+/// message without a summary has term 0, so the sender must also have been in such a term since the
+/// read arrived. Time is measured in messages sent, as in [Envelope#number].
 final class ReadQuorums {
   private static final long ONGOING = Long.MAX_VALUE;
 
@@ -24,11 +27,32 @@ final class ReadQuorums {
   /// The arrival time of each pending request.
   private final Map<Long, Long> arrivals = new HashMap<>();
 
-  /// For each receiver and sender, the number of the latest message whose term was not later than
-  /// the receiver's.
-  private final long[][] heard;
+  /// The number of the latest message of each term that has arrived on each link.
+  private final Map<Link, LatestByTerm> heard = new HashMap<>();
+
+  /// The term of each node at its last change, and when it left each of its previous terms.
+  private final Map<NodeView, Long> terms = new HashMap<>();
+
+  private final Map<NodeView, LatestByTerm> departures = new HashMap<>();
 
   private long messages;
+
+  private record Link(int from, int to) {}
+
+  /// The latest time at which something happened in each term.
+  private static final class LatestByTerm {
+    private final NavigableMap<Long, Long> times = new TreeMap<>();
+
+    void add(long term, long time) {
+      times.merge(term, time, Math::max);
+    }
+
+    /// Returns whether it happened at `time` or later, in `term` or an earlier one.
+    boolean hasSince(long time, long term) {
+      return times.headMap(term, true).descendingMap().values().stream()
+          .anyMatch(latest -> latest >= time);
+    }
+  }
 
   /// A period in which a node led one term with the same voters. A round of heartbeats that began
   /// in it may complete afterwards.
@@ -48,7 +72,6 @@ final class ReadQuorums {
   ReadQuorums(List<NodeView> nodes, Waivers waivers) {
     this.waivers = waivers;
     this.nodes = nodes;
-    this.heard = new long[nodes.size() + 1][nodes.size() + 1];
   }
 
   void sent() {
@@ -56,15 +79,24 @@ final class ReadQuorums {
   }
 
   void received(NodeView node, Envelope envelope) {
-    if (envelope.message().summary().term() <= node.state.term()) {
-      long[] latest = heard[node.number()];
-      latest[envelope.from()] = Math.max(latest[envelope.from()], envelope.number());
-    }
+    heard(envelope.from(), node).add(envelope.message().summary().term(), envelope.number());
+  }
+
+  private LatestByTerm heard(int from, NodeView to) {
+    return heard.computeIfAbsent(new Link(from, to.number()), _ -> new LatestByTerm());
+  }
+
+  private LatestByTerm departures(NodeView node) {
+    return departures.computeIfAbsent(node, _ -> new LatestByTerm());
   }
 
   /// Updates the tenure of a node. This must be called after each change of its role, term or
   /// voters.
   void changed(NodeView node) {
+    Long previous = terms.put(node, node.state.term());
+    if (previous != null && previous != node.state.term()) {
+      departures(node).add(previous, messages);
+    }
     Tenure tenure = current.get(node);
     if (tenure != null) {
       if (node.isLeader()
@@ -123,18 +155,20 @@ final class ReadQuorums {
   }
 
   /// Returns whether enough voters have confirmed a leader since a read arrived. Half of an even
-  /// number of voters is enough, because the rest can't elect a leader. In a joint configuration,
-  /// the others may already use either set alone.
+  /// number of voters is enough, because the rest can't elect a leader.
   private boolean rulesOutSuccessor(Tenure tenure, long arrival) {
-    return Stream.of(tenure.members.voters(), tenure.members.outgoing())
-        .allMatch(voters ->
-            2 * voters.stream().filter(voter -> hasConfirmed(voter, tenure, arrival)).count()
-                >= voters.size());
+    return NodeView.intersectsEveryMajority(
+        tenure.members, voter -> hasConfirmed(voter, tenure, arrival));
   }
 
   private boolean hasConfirmed(int voter, Tenure tenure, long arrival) {
-    int leader = tenure.leader.number();
-    return voter == leader
-        || (voter >= 1 && voter <= nodes.size() && heard[leader][voter] > arrival);
+    if (voter == tenure.leader.number()) {
+      return true;
+    }
+    if (!heard(voter, tenure.leader).hasSince(arrival + 1, tenure.term)) {
+      return false;
+    }
+    NodeView sender = nodes.get(voter - 1);
+    return sender.state.term() <= tenure.term || departures(sender).hasSince(arrival, tenure.term);
   }
 }

@@ -54,14 +54,15 @@ final class EventScript {
   }
 
   private void step(String line) {
-    int node = line.charAt(0) - '0';
+    int colon = line.indexOf(':');
+    int node = Integer.parseInt(line.substring(0, colon));
     invariants.input(
         0,
         node,
         running.add(node)
             ? new Input.Start(node, 0, List.of(), Map.of(), new TreeMap<>())
             : new Input.Timer(0));
-    for (String event : line.substring(3).split("; ", -1)) {
+    for (String event : line.substring(colon + 2).split("; ", -1)) {
       List<String> words = List.of(event.split(" ", -1));
       perform(node, words.getFirst(), words.stream().skip(1).mapToInt(Integer::parseInt).toArray());
     }
@@ -155,6 +156,11 @@ final class EventScript {
           send(args[0], new Summary(Summary.Kind.VOTE_RESPONSE, args[1], args[2], args[3], true));
       case "reject" ->
           send(args[0], new Summary(Summary.Kind.APPEND_RESPONSE, args[1], 0, 0, false));
+      // RECEIVER TERM PREVIOUS-INDEX PREVIOUS-TERM
+      case "append-request" ->
+          send(args[0], new Summary(Summary.Kind.APPEND_REQUEST, args[1], args[2], args[3], false));
+      // RECEIVER of a message without a summary
+      case "send" -> send(args[0], Summary.NONE);
       default -> throw new IllegalArgumentException("unknown event " + name);
     };
   }

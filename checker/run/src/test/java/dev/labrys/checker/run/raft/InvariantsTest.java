@@ -19,24 +19,23 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// See [EventScript] for the syntax of the scripts.
 final class InvariantsTest {
   /// n1 leads term 1 with the vote of n2.
-  private static final String ELECTED = "2: follower 1 1 0; grant 1 1\n1: leader 1 1 0\n";
+  static final String ELECTED = "2: follower 1 1 0; grant 1 1\n1: leader 1 1 0\n";
 
   /// n1 has stored entry 1, whose hash is 7.
-  private static final String APPENDED = ELECTED + "1: entry 1 1 7; durable 1 1\n";
+  static final String APPENDED = ELECTED + "1: entry 1 1 7; durable 1 1\n";
 
-  private static final String REPLICATED = APPENDED + "2: entry 1 1 7; durable 1 1; ack 1 1 1\n";
-  private static final String COMMITTED = REPLICATED + "1: leader 1 1 1\n";
+  static final String REPLICATED = APPENDED + "2: entry 1 1 7; durable 1 1; ack 1 1 1\n";
+  static final String COMMITTED = REPLICATED + "1: leader 1 1 1\n";
 
   /// n1 also leads term 2, and entry 1 is not committed yet.
-  private static final String REELECTED =
-      REPLICATED + "2: follower 2 1 0; grant 1 2\n1: leader 2 1 0\n";
+  static final String REELECTED = REPLICATED + "2: follower 2 1 0; grant 1 2\n1: leader 2 1 0\n";
 
   /// n3 leads term 2 with a different entry 1.
-  private static final String REPLACED =
+  static final String REPLACED =
       APPENDED + "2: follower 2 3 0; grant 3 2\n3: leader 2 3 0; entry 1 2 8\n";
 
   /// n1, whose vote is not observable, votes for n3 after it has requested votes itself.
-  private static final String GAVE_UP = "1: candidate 1 -1 0; request-vote 2 1; grant 3 1\n";
+  static final String GAVE_UP = "1: candidate 1 -1 0; request-vote 2 1; grant 3 1\n";
 
   /// n1, the sole voter, has committed entry 1 before its sync.
   private static final String COMMITTED_IN_MEMORY =
