@@ -15,7 +15,8 @@ final class KeyValueMachine implements StateMachine, InternalCommitAware {
   private final Contract contract;
 
   /// A `get` that bypasses the log.
-  record Query(long request, String command) {}
+  /// @param usesLease whether no quorum confirms it, so that only its client can check it
+  record Query(long request, String command, boolean usesLease) {}
 
   KeyValueMachine(Reporter out, Contract contract) {
     this.out = out;
@@ -24,8 +25,10 @@ final class KeyValueMachine implements StateMachine, InternalCommitAware {
 
   @Override
   public Object runOperation(long index, Object operation) {
-    if (operation instanceof Query(long request, String command)) {
-      out.accept(new Event.Read(request));
+    if (operation instanceof Query(long request, String command, boolean usesLease)) {
+      if (!usesLease) {
+        out.accept(new Event.Read(request));
+      }
       String value = execute(command);
       contract.queried(index, operation, value);
       return value;

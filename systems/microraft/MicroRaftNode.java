@@ -151,7 +151,7 @@ final class MicroRaftNode implements Node, RaftNodeExecutor, Transport {
       return replicate(command);
     }
     QueryPolicy policy = QueryPolicy.valueOf(reads.toUpperCase(Locale.ROOT));
-    Object query = new KeyValueMachine.Query(id, command);
+    Object query = new KeyValueMachine.Query(id, command, policy == QueryPolicy.LEADER_LEASE);
     return contract.checked(
         "Read Result",
         raft.query(query, policy, Optional.empty(), Optional.empty()),

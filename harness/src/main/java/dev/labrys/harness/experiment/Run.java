@@ -113,7 +113,6 @@ public final class Run {
 
   /// Sets whether to stop at the first violation.
   public Run endingAtViolation(boolean enabled) {
-
     context.setEndsAtViolation(enabled);
     return this;
   }
@@ -319,7 +318,7 @@ public final class Run {
       completions.incrementAndGet();
     }
 
-    /// Passes a violation of liveness to `listener` as soon as it is proven, and at each later step.
+    /// Passes a violation of liveness to `listener` from the time that it is proven.
     Phases onOutage(Consumer<Violation> listener) {
       onOutage = listener;
       return this;
@@ -340,7 +339,6 @@ public final class Run {
       try (monitor) {
         progress.step("testing");
         progress.startLoad(monitor::leader);
-
         remarkOnWorkload();
         experiment.cluster().exclusions().forEach(text -> recorder.record(new Entry.Remark(text)));
         plan.omitted().forEach(remark -> recorder.record(new Entry.Remark(remark)));
