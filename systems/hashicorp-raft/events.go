@@ -60,7 +60,9 @@ func (n *node) report() {
 	if !current.IsValid() || !n.commitment.IsValid() {
 		n.reportRole()
 	}
-	n.reportSkipped(n.raft.AppliedIndex())
+	applied := n.raft.AppliedIndex()
+	n.reportSkipped(applied)
+	n.require(n.checkProgress(applied, n.commitIndex.Uint()))
 }
 
 // reportCommitment reports the leader's voters and commit index in the order in which they changed.
@@ -99,7 +101,12 @@ func (n *node) reportRole() {
 	if !n.commitment.IsValid() {
 		n.reportVoters(n.latestVoters())
 	}
+	// A heartbeat may change the term of a candidate that has won, which Election Safety reports.
+	hasWon := role == raft.Leader && n.state.role == raft.Candidate && term == n.state.term
 	n.reportState(term, role)
+	if hasWon && contains(n.voters, n.ID) {
+		n.requireSyncedVote(n.ID, term)
+	}
 }
 
 func (n *node) reportState(term uint64, role raft.RaftState) {
@@ -128,7 +135,9 @@ func (n *node) reportEntry(entry *raft.Log) {
 	n.ReportEntry(entry.Index, entry.Term, hashOf(entry))
 	if entry.Type == raft.LogConfiguration {
 		var voters []uint64
-		for _, server := range raft.DecodeConfiguration(entry.Data).Servers {
+		configuration := raft.DecodeConfiguration(entry.Data)
+		n.configurations = append(n.configurations, decodedConfiguration{entry.Data, configuration})
+		for _, server := range configuration.Servers {
 			if server.Suffrage == raft.Voter {
 				voters = append(voters, parseNumber(string(server.ID)))
 			}

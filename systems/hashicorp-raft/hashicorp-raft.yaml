@@ -55,6 +55,8 @@ settings:
   # The same for creating, writing and receiving snapshots.
   snapshot-errors: 0
   batching-fsm: "false"
+  # Submit each command with Extensions.
+  extensions: "false"
   # The capacity of a LogCache, or 0 for none.
   log-cache: 0
 vary:

@@ -30,6 +30,7 @@ type node struct {
 	raft *raft.Raft
 	disk
 	observed
+	contract
 
 	calls       chan raft.RPC
 	onHeartbeat func(raft.RPC)
@@ -68,8 +69,8 @@ func start(p *goroutines.Process) goroutines.Service {
 	if reads := p.Settings["reads"]; reads != "log" && reads != "verify-leader" {
 		panic(fmt.Sprintf("the setting reads must be log or verify-leader, not %q", reads))
 	}
-	if voter, isSupported := any(n).(preVoter); isSupported {
-		voter.configurePreVote(config)
+	if transport, isSupported := any(n).(preVoter); isSupported {
+		transport.configurePreVote(config)
 	} else if filepath.IsAbs(p.Settings["library"]) && p.Settings["pre-vote"] == "true" {
 		// Hunts would expect it to tolerate partial partitions.
 		panic("this working tree has no pre-vote; add --set pre-vote=false")
@@ -108,21 +109,52 @@ func (n *node) OnRequest(id uint64, command string) {
 		})
 		return
 	}
-	future := n.raft.Apply([]byte(fmt.Sprint(id, " ", command)), enqueueTimeout)
-	n.reply(id, future.Error(), func() string {
-		result, isResult := future.Response().(string)
-		if !isResult {
+	data := []byte(fmt.Sprint(id, " ", command))
+	future := n.raft.ApplyLog(raft.Log{Data: data, Extensions: n.extensions(data)}, enqueueTimeout)
+	err := future.Error()
+	n.requireUnlocked(n.checkRefusal(data, err))
+	n.reply(id, err, func() string {
+		r, isResponse := future.Response().(response)
+		if !isResponse {
 			fatal(errors.New("a command has succeeded without the response of the FSM"))
 		}
-		return result
+		n.require(n.checkResponse(data, future.Index(), r))
+		return r.result
 	})
+}
+
+// extensions returns the Extensions with which a command is submitted.
+func (n *node) extensions(command []byte) []byte {
+	if n.Settings["extensions"] != "true" {
+		return nil
+	}
+	id, _, _ := bytes.Cut(command, []byte(" "))
+	return id
+}
+
+func (n *node) barrier() error {
+	future := n.raft.Barrier(enqueueTimeout)
+	err := future.Error()
+	if indexed, hasIndex := future.(raft.IndexFuture); hasIndex && err == nil {
+		n.requireUnlocked(n.checkBarrier(indexed.Index()))
+	}
+	return err
+}
+
+// awaitChange waits for the result of a membership change.
+func (n *node) awaitChange(c change, future raft.IndexFuture) error {
+	err := future.Error()
+	if err == nil {
+		n.requireUnlocked(n.checkChange(c, future.Index()))
+	}
+	return err
 }
 
 // verifyLeader prepares a read as Consul does: one barrier in each term, and VerifyLeader for each read.
 func (n *node) verifyLeader() error {
 	term := n.currentTerm()
 	if n.barrierTerm != term {
-		if err := n.raft.Barrier(enqueueTimeout).Error(); err != nil {
+		if err := n.barrier(); err != nil {
 			return err
 		}
 		n.barrierTerm = term
@@ -148,19 +180,19 @@ func (n *node) OnMembers(id uint64, voters, learners []uint64) {
 	if n.Settings["serial-changes"] == "false" {
 		n.submitChanges(voters, learners)
 	}
-	err := n.raft.Barrier(enqueueTimeout).Error()
+	err := n.barrier()
 	for err == nil {
 		current, nonvoters := n.latestVoters(), n.latestServers(raft.Nonvoter)
 		all := append(nonvoters, current...)
 		if added := firstMissing(voters, current); added != 0 {
-			err = n.raft.AddVoter(serverID(added), address(added), 0, enqueueTimeout).Error()
+			err = n.awaitChange(change{added, addition}, n.raft.AddVoter(serverID(added), address(added), 0, enqueueTimeout))
 		} else if added := firstMissing(learners, all); added != 0 {
-			err = n.raft.AddNonvoter(serverID(added), address(added), 0, enqueueTimeout).Error()
+			err = n.awaitChange(change{added, nonvoterAddition}, n.raft.AddNonvoter(serverID(added), address(added), 0, enqueueTimeout))
 		} else if demoted := firstMissing(learners, nonvoters); demoted != 0 {
-			err = n.raft.DemoteVoter(serverID(demoted), 0, enqueueTimeout).Error()
+			err = n.awaitChange(change{demoted, demotion}, n.raft.DemoteVoter(serverID(demoted), 0, enqueueTimeout))
 		} else if removed := firstMissing(all, append(learners, voters...)); removed != 0 {
-			err = n.raft.RemoveServer(serverID(removed), 0, enqueueTimeout).Error()
-		} else if err = n.raft.Barrier(enqueueTimeout).Error(); equal(current, n.latestVoters()) {
+			err = n.awaitChange(change{removed, removal}, n.raft.RemoveServer(serverID(removed), 0, enqueueTimeout))
+		} else if err = n.barrier(); equal(current, n.latestVoters()) {
 			break
 		}
 	}
@@ -181,10 +213,12 @@ func (n *node) makeInvalidChanges() {
 // submitChanges requests all additions or all removals at once, which the library must perform one at a time.
 // The caller repeats those that fail.
 func (n *node) submitChanges(voters, learners []uint64) {
-	var futures []raft.Future
+	var changes []change
+	var futures []raft.IndexFuture
 	current := n.latestVoters()
 	for _, id := range voters {
 		if !contains(current, id) {
+			changes = append(changes, change{id, addition})
 			futures = append(futures, n.raft.AddVoter(serverID(id), address(id), 0, enqueueTimeout))
 		}
 	}
@@ -194,13 +228,15 @@ func (n *node) submitChanges(voters, learners []uint64) {
 	}
 	for _, id := range current {
 		if contains(learners, id) {
+			changes = append(changes, change{id, demotion})
 			futures = append(futures, n.raft.DemoteVoter(serverID(id), 0, enqueueTimeout))
 		} else if !contains(voters, id) {
+			changes = append(changes, change{id, removal})
 			futures = append(futures, n.raft.RemoveServer(serverID(id), 0, enqueueTimeout))
 		}
 	}
-	for _, future := range futures {
-		_ = future.Error()
+	for i, future := range futures {
+		_ = n.awaitChange(changes[i], future)
 	}
 }
 
@@ -257,16 +293,20 @@ func (n *node) Apply(entry *raft.Log) interface{} {
 	_, command, _ := bytes.Cut(entry.Data, []byte(" "))
 	result := n.store.Apply(string(command))
 	n.ReportDigest(entry.Index, n.store.Digest())
-	return result
+	n.require(n.checkDelivery(entry))
+	return response{entry, result}
 }
 
-func (n *node) Snapshot() (raft.FSMSnapshot, error) { return contents(n.store.Snapshot()), nil }
+func (n *node) Snapshot() (raft.FSMSnapshot, error) {
+	return contents{n, n.delivered, n.store.Snapshot()}, nil
+}
 
 func (n *node) Restore(source io.ReadCloser) error {
 	n.Lock()
 	defer n.Unlock()
 	n.store.Restore(must(io.ReadAll(source)))
 	n.applied = source.(raft.ReadCloserWrapper).WrappedReadCloser().(snapshotReader).index
+	n.delivered = n.applied
 	n.ReportRestore(n.applied)
 	n.ReportDigest(n.applied, n.store.Digest())
 	return nil
@@ -280,16 +320,24 @@ func (m batchingMachine) ApplyBatch(entries []*raft.Log) []interface{} {
 	for i, entry := range entries {
 		if entry.Type != raft.LogConfiguration {
 			results[i] = m.Apply(entry)
+		} else {
+			m.requireUnlocked(m.checkDelivery(entry))
 		}
 	}
 	return results
 }
 
 // contents is a raft.FSMSnapshot.
-type contents []byte
+type contents struct {
+	node      *node
+	delivered uint64
+	data      []byte
+}
 
 func (c contents) Persist(sink raft.SnapshotSink) error {
-	_, err := sink.Write(c)
+	last := sink.(*snapshotSink).meta.Index
+	c.node.requireUnlocked(c.node.checkCovers("State Machine Safety", "its snapshot", c.delivered, last))
+	_, err := sink.Write(c.data)
 	return err
 }
 

@@ -16,8 +16,8 @@ import (
 
 const journalFile = "journal"
 
-// The keys under which the library stores its vote.
-const voteTermKey, voteCandidateKey = "LastVoteTerm", "LastVoteCand"
+// The keys under which the library stores its term and its vote.
+const termKey, voteTermKey, voteCandidateKey = "CurrentTerm", "LastVoteTerm", "LastVoteCand"
 
 var errInjected = errors.New("injected write error")
 
@@ -57,8 +57,8 @@ func (n *node) recoverDisk(config *raft.Config) {
 	n.values, n.entries = map[string][]byte{}, map[uint64]*raft.Log{}
 	if contains(n.Voters, n.ID) {
 		var initial raft.Configuration
-		for _, voter := range n.Voters {
-			initial.Servers = append(initial.Servers, raft.Server{ID: serverID(voter), Address: address(voter)})
+		for _, id := range n.Voters {
+			initial.Servers = append(initial.Servers, raft.Server{ID: serverID(id), Address: address(id)})
 		}
 		if err := raft.BootstrapCluster(config, n, n, n, n, initial); err != nil {
 			fatal(err)
@@ -72,6 +72,7 @@ func (n *node) recoverDisk(config *raft.Config) {
 		n.perform(w)
 	}
 	n.isRecovered = true
+	n.syncedTerm, n.syncedSnapshot = n.currentTerm(), n.snapshotIndex()
 	n.syncedVotes = []vote{{string(n.values[voteTermKey]), string(n.values[voteCandidateKey])}}
 	if len(n.snapshots) > 0 {
 		n.ReportSnapshot(n.snapshotIndex(), n.snapshots[0].Meta.Term)
@@ -134,6 +135,7 @@ func (n *node) save(w write) error {
 	if n.isRecovered {
 		n.report()
 		n.reportWrite(w)
+		n.require(n.checkWrite(w))
 		n.Append(journalFile, labrys.AppendRecord(nil, must(json.Marshal(w))))
 	}
 	n.perform(w)
@@ -143,7 +145,7 @@ func (n *node) save(w write) error {
 	return nil
 }
 
-// syncWrite syncs w, then updates the durable index or the vote history.
+// syncWrite syncs w, then updates the durable index, the synced term or the vote history.
 func (n *node) syncWrite(w write) {
 	blocks := n.Settings["append-blocks"]
 	if len(w.Entries) == 0 {
@@ -160,6 +162,13 @@ func (n *node) syncWrite(w write) {
 		n.ReportDurable(last.Index, last.Term)
 	case w.Snapshot != nil:
 		n.ReportDurable(w.Snapshot.Meta.Index, w.Snapshot.Meta.Term)
+		if w.Snapshot.Meta.Index > n.syncedSnapshot {
+			n.syncedSnapshot = w.Snapshot.Meta.Index
+		}
+	case w.Key == termKey:
+		if term := parseNumber(string(w.Value)); term > n.syncedTerm {
+			n.syncedTerm = term
+		}
 	case w.Key == voteTermKey:
 		n.syncedVotes = append(n.syncedVotes, vote{string(w.Value), previous.candidate})
 	case w.Key == voteCandidateKey:
@@ -181,7 +190,7 @@ func (n *node) requireSyncedVote(candidate, term uint64) {
 // fails draws whether a write fails, without any effect. Rare writes fail more often. The library
 // panics on purpose if it can't store its term.
 func (n *node) fails(w write) bool {
-	if n.errorsLeft == 0 || n.raft == nil || w.Key == "CurrentTerm" {
+	if n.errorsLeft == 0 || n.raft == nil || w.Key == termKey {
 		return false
 	}
 	if len(w.Entries) > 0 && w.Entries[0].Type == raft.LogCommand && !n.hasDeleted {
@@ -238,7 +247,7 @@ func (d *disk) snapshotIndex() uint64 {
 	return d.snapshots[0].Meta.Index
 }
 
-func (d *disk) currentTerm() uint64 { return must(d.GetUint64([]byte("CurrentTerm"))) }
+func (d *disk) currentTerm() uint64 { return must(d.GetUint64([]byte(termKey))) }
 
 // The methods of raft.StableStore.
 

@@ -116,7 +116,7 @@ func TestGrantedVoteMustBeSynced(t *testing.T) {
 		for _, w := range test.unsynced {
 			n.perform(w)
 		}
-		n.calls = make(chan raft.RPC)
+		n.syncedTerm, n.calls = 7, make(chan raft.RPC)
 		go func() {
 			rpc := <-n.calls
 			rpc.Respond(&raft.RequestVoteResponse{Granted: true}, nil)

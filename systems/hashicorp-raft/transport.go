@@ -48,6 +48,9 @@ func (n *node) call(to raft.ServerID, r request, response interface{}, summary l
 	peer := parseNumber(string(to))
 	data, ok := n.Call(peer, must(json.Marshal(r)), func() labrys.Summary {
 		n.report()
+		if r.PreVote == nil {
+			n.require(n.checkSentTerm(summary.Term))
+		}
 		if r.Append != nil {
 			n.ReportFields(fmt.Sprintf("{Entries:%d LeaderCommitIndex:%d}", len(r.Append.Entries), r.Append.LeaderCommitIndex))
 		}
@@ -108,6 +111,9 @@ func (n *node) OnCall(call goroutines.Call) {
 	if response, isVote := result.Response.(*raft.RequestVoteResponse); isVote && response.Granted && result.Error == nil {
 		n.requireSyncedVote(call.From, r.Vote.Term)
 	}
+	if response, isInstall := result.Response.(*raft.InstallSnapshotResponse); isInstall && response.Success {
+		n.require(n.checkInstalled(r.Install))
+	}
 	if result.Error != nil && r.Install != nil && n.snapshotErrorsLeft < errorsLeft {
 		n.Respond(call, []byte(injectedFailure), labrys.Summary{})
 	} else if result.Error != nil {
@@ -115,7 +121,9 @@ func (n *node) OnCall(call goroutines.Call) {
 	} else if r.PreVote != nil {
 		n.Respond(call, must(json.Marshal(result.Response)), any(n).(preVoter).summarizePreVote(result.Response))
 	} else {
-		n.Respond(call, must(json.Marshal(result.Response)), summarize(r, result.Response))
+		summary := summarize(r, result.Response)
+		n.require(n.checkSentTerm(summary.Term))
+		n.Respond(call, must(json.Marshal(result.Response)), summary)
 	}
 }
 
