@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeBounds;
+use std::sync::atomic::Ordering::Relaxed;
 use std::sync::{Arc, Mutex, MutexGuard};
 
 use labrys::{Event, join_records};
@@ -92,7 +93,11 @@ impl Log {
         }
         shared.reporter().recover(contents.vote, contents.committed);
         shared.reporter().snapshot(position(contents.purged));
-        contents.entries.values().for_each(|entry| shared.reporter().entry(entry));
+        shared.contract().recover(contents.vote, contents.committed, contents.purged);
+        for entry in contents.entries.values() {
+            shared.reporter().entry(entry);
+            shared.check(|contract| contract.append(entry));
+        }
         let modes =
             [("synced", Saving::Synced), ("unsynced", Saving::Unsynced), ("never", Saving::Never)];
         Log {
@@ -119,6 +124,7 @@ impl Log {
     /// Removes all entries after the first `count`.
     async fn keep(&self, count: u64) -> StorageResult<()> {
         self.shared.reporter().truncate(count + 1);
+        self.shared.contract().truncate(count);
         self.write(Record::Truncate(count));
         self.shared.sync(FILE).await
     }
@@ -162,8 +168,10 @@ impl RaftLogStorage<Types> for Log {
 
     async fn save_vote(&mut self, vote: &Vote) -> StorageResult<()> {
         self.shared.reporter().vote(*vote);
+        self.shared.check(|contract| contract.save_vote(*vote));
         self.write(Record::Vote(*vote));
         self.shared.sync(FILE).await?;
+        self.shared.contract().sync_vote();
         // The library counts on writes to complete in order, even if their callbacks are late.
         self.shared.context.report(Event::Durable(position(self.last())));
         Ok(())
@@ -176,6 +184,7 @@ impl RaftLogStorage<Types> for Log {
 
     async fn save_committed(&mut self, committed: Option<LogId>) -> StorageResult<()> {
         self.shared.reporter().commit(position(committed).index);
+        self.shared.check(|contract| contract.commit(committed));
         if self.save_committed != Saving::Never {
             self.write(Record::Committed(committed));
         }
@@ -196,6 +205,7 @@ impl RaftLogStorage<Types> for Log {
         for entry in entries {
             self.shared.reporter().check_contiguous(self.last(), entry.log_id);
             self.shared.reporter().entry(&entry);
+            self.shared.check(|contract| contract.append(&entry));
             self.write(Record::Entry(entry));
         }
         let (log, last) = (self.clone(), self.contents().last());
@@ -224,6 +234,9 @@ impl RaftLogStorage<Types> for Log {
     async fn purge(&mut self, last: LogId) -> StorageResult<()> {
         self.shared.jitter().await;
         self.shared.reporter().snapshot(position(last));
+        // 0.9 purges early in nearly every installation (early-purge), which would hide its other bugs.
+        let is_early = cfg!(feature = "v0_9") && self.shared.installations.load(Relaxed) > 0;
+        self.shared.check(|contract| contract.purge(last, is_early));
         self.contents().update(Record::Purge(last));
         self.shared.context.replace(FILE, &self.contents().compacted());
         self.shared.sync(FILE).await

@@ -13,6 +13,7 @@ use {
     openraft::storage::EntryResponder,
 };
 
+use crate::contract::check_snapshot;
 use crate::report::{hash, position};
 use crate::{
     Entry, LogId, Members, Shared, Snapshot, SnapshotMeta, StorageResult, Types, decode, encode,
@@ -69,6 +70,8 @@ impl Machine {
             saved.as_ref().filter(|_| !is_durable).map(|state| state.to_snapshot(context));
         let state = saved.unwrap_or_default();
         shared.reporter().restore(position(state.applied), &state.members);
+        shared.contract().snapshot(state.applied);
+        shared.contract().persist(state.applied);
         Machine {
             shared,
             is_durable,
@@ -93,7 +96,8 @@ impl Machine {
         let results = entries.into_iter().map(|entry| self.execute(entry)).collect();
         if self.is_durable {
             let data = self.state().encode();
-            self.persist(&data).await?;
+            let last = self.state().applied;
+            self.persist(&data, last).await?;
         }
         Ok(results)
     }
@@ -103,19 +107,21 @@ impl Machine {
         self.shared.context.report(Event::Apply { index, hash: hash(&entry) });
         state.applied = Some(entry.log_id);
         let mut result = String::new();
-        match entry.payload {
+        match &entry.payload {
             EntryPayload::Blank => {}
             EntryPayload::Normal(command) => result = state.store.apply(&command.text),
             EntryPayload::Membership(members) => {
-                state.members = Members::new(state.applied, members)
+                state.members = Members::new(state.applied, members.clone())
             }
         }
         self.shared.context.report(Event::Digest { index, hash: state.store.digest() });
+        self.shared.check(|contract| contract.apply(entry, &result));
         result
     }
 
     /// Makes a snapshot the current one, and returns false if there is a newer one.
     fn offer(&self, snapshot: &Snapshot) -> bool {
+        self.shared.contract().snapshot(snapshot.meta.last_log_id);
         let mut current = self.snapshot.lock().unwrap();
         let is_newest =
             current.as_ref().is_none_or(|old| old.meta.last_log_id <= snapshot.meta.last_log_id);
@@ -125,9 +131,11 @@ impl Machine {
         is_newest
     }
 
-    async fn persist(&self, data: &[u8]) -> StorageResult<()> {
+    async fn persist(&self, data: &[u8], last: Option<LogId>) -> StorageResult<()> {
         self.shared.context.replace(FILE, data);
-        self.shared.sync(FILE).await
+        self.shared.sync(FILE).await?;
+        self.shared.contract().persist(last);
+        Ok(())
     }
 }
 
@@ -144,7 +152,8 @@ impl RaftSnapshotBuilder<Types> for Builder {
         self.machine.shared.jitter().await;
         self.machine.shared.stall(4).await;
         if self.machine.offer(&self.snapshot) && !self.machine.is_durable {
-            self.machine.persist(self.snapshot.snapshot.get_ref()).await?;
+            let Snapshot { meta, snapshot } = &self.snapshot;
+            self.machine.persist(snapshot.get_ref(), meta.last_log_id).await?;
         }
         Ok(self.snapshot.clone())
     }
@@ -199,13 +208,17 @@ impl RaftStateMachine<Types> for Machine {
         self.shared.jitter().await;
         self.shared.stall(2).await;
         let (applied, members) = (meta.last_log_id, meta.last_membership.clone());
-        let state = State { applied, members, ..State::decode(data.get_ref()) };
+        let received = State::decode(data.get_ref());
+        let state = State { applied, members, store: received.store };
         let (data, last) = (state.encode(), position(applied));
         self.shared.reporter().restore(last, &state.members);
         self.shared.context.report(Event::Digest { index: last.index, hash: state.store.digest() });
+        self.shared.check(|_| {
+            check_snapshot((applied, &state.members), (received.applied, &received.members))
+        });
         self.offer(&state.to_snapshot(&self.shared.context));
         *self.state() = state;
-        self.persist(&data).await?;
+        self.persist(&data, applied).await?;
         self.shared.context.report(Event::Durable(last));
         Ok(())
     }

@@ -1,5 +1,6 @@
 //! A key/value store on openraft, for the simulator.
 
+mod contract;
 mod log;
 mod machine;
 mod report;
@@ -15,12 +16,13 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
 use labrys::tokio::{Context, Message, Service};
-use labrys::{Input, Reply, Store};
-use openraft::{Config, EmptyNode, ServerState, SnapshotPolicy, TryAsRef};
+use labrys::{Event, Input, Reply, Store, Summary};
+use openraft::{Config, EmptyNode, EntryPayload, ServerState, SnapshotPolicy, TryAsRef};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use tracing_subscriber::filter::LevelFilter;
 
+use contract::{Checked, Contract, membership_of};
 use log::Log;
 use machine::Machine;
 use report::Reporter;
@@ -43,6 +45,7 @@ impl Display for Command {
 struct Shared {
     context: Arc<Context>,
     reporter: Mutex<Reporter>,
+    contract: Mutex<Contract>,
     max_jitter: Duration,
     max_stall_millis: u64,
     syncs_one_file: bool,
@@ -54,6 +57,18 @@ struct Shared {
 impl Shared {
     fn reporter(&self) -> MutexGuard<'_, Reporter> {
         self.reporter.lock().unwrap()
+    }
+
+    fn contract(&self) -> MutexGuard<'_, Contract> {
+        self.contract.lock().unwrap()
+    }
+
+    /// Runs a check, and reports its violation.
+    fn check(&self, check: impl FnOnce(&mut Contract) -> Checked) {
+        if let Err((property, action)) = check(&mut self.contract()) {
+            let evidence = &format!("n{} {action}", self.context.id);
+            self.context.report(Event::Violation { property, evidence });
+        }
     }
 
     fn hits_limit(&self) -> bool {
@@ -109,6 +124,7 @@ impl Service for Node {
     async fn start(context: Arc<Context>) -> Node {
         let shared = Arc::new(Shared {
             reporter: Mutex::new(Reporter::new(context.clone())),
+            contract: Mutex::default(),
             max_jitter: Duration::from_millis(context.setting("jitter-ms")),
             max_stall_millis: context.setting("stall-ms"),
             syncs_one_file: context.choice("sync-covers", &[("file", true), ("disk", false)]),
@@ -146,9 +162,20 @@ impl Service for Node {
     async fn call(&self, _: u64, data: &[u8]) -> Option<Message> {
         let request = decode::<Request>(data);
         let snapshots = u32::from(matches!(request, Request::Snapshot(..)));
+        let vote = match &request {
+            Request::Append(rpc) => Some(rpc.vote),
+            Request::Vote(rpc) => Some(rpc.vote),
+            _ => None,
+        };
         self.shared.installations.fetch_add(snapshots, Relaxed);
         let response = request.handle(&self.raft).await;
         self.shared.installations.fetch_sub(snapshots, Relaxed);
+        if let Summary::AppendResponse { matched: Some(_), .. }
+        | Summary::VoteResponse { granted: true, .. } = response.as_ref()?.summary
+            && let Some(vote) = vote
+        {
+            self.shared.check(|contract| contract.accept(vote));
+        }
         response
     }
 
@@ -199,9 +226,18 @@ impl Service for Node {
 impl Node {
     async fn write(&self, request: u64, text: String) -> Reply {
         match self.raft.client_write(Command { request, text }).await {
-            Ok(response) => Reply::Ok(response.data),
+            Ok(response) => {
+                let is_requested = |entry: &Entry| matches!(&entry.payload, EntryPayload::Normal(command) if command.request == request);
+                self.shared.check(|contract| contract.respond(&response, is_requested));
+                Reply::Ok(response.data)
+            }
             Err(error) if self.may_commit(request, &error) => Reply::Unknown(error.to_string()),
-            Err(error) => refuse(error),
+            Err(error) => {
+                if error.forward_to_leader().is_some() {
+                    self.shared.check(|contract| contract.refuse(request));
+                }
+                refuse(error)
+            }
         }
     }
 
@@ -210,9 +246,23 @@ impl Node {
         for id in
             voters.iter().chain(learners).filter(|id| current.membership().get_node(id).is_none())
         {
-            self.raft.add_learner(*id, EmptyNode {}, false).await?;
+            let response = self.raft.add_learner(*id, EmptyNode {}, false).await?;
+            self.check_change(&response, |membership| membership.get_node(id).is_some());
         }
-        self.raft.change_membership(voters.to_vec(), !learners.is_empty()).await.map(drop)
+        let response = self.raft.change_membership(voters.to_vec(), !learners.is_empty()).await?;
+        self.check_change(&response, |membership| {
+            let sets = membership.get_joint_config();
+            // In 0.9, another change may come between the two steps, and leave a joint configuration.
+            sets.last() == Some(&voters.iter().copied().collect())
+                && (sets.len() == 1 || cfg!(feature = "v0_9"))
+        });
+        Ok(())
+    }
+
+    fn check_change(&self, response: &Response, is_requested: impl Fn(&Membership) -> bool) {
+        self.shared.check(|contract| {
+            contract.respond(response, |entry| membership_of(entry).is_some_and(&is_requested))
+        });
     }
 
     async fn compact(&self) -> Result<(), Box<dyn Error + Send + Sync>> {
@@ -239,7 +289,7 @@ fn config(context: &Context) -> Config {
 }
 
 /// Reports what only the metrics show: a fatal error, a leader that has left the cluster, and
-/// voters other than those in the log.
+/// values other than those in the storage.
 async fn watch(raft: Raft, shared: Arc<Shared>, log: Log) {
     let mut receiver = raft.metrics();
     while receiver.changed().await.is_ok() {
@@ -249,6 +299,7 @@ async fn watch(raft: Raft, shared: Arc<Shared>, log: Log) {
         } else if metrics.state == ServerState::Learner {
             shared.reporter().step_down(metrics.vote);
         }
+        shared.check(|contract| contract.metrics(&metrics));
         // The metrics may be behind the log, or ahead of it while a command is postponed.
         if shared.installations.load(Relaxed) == 0 && version::last_log(&raft) == log.last() {
             shared.reporter().check_voters(metrics.vote, &metrics.membership_config);

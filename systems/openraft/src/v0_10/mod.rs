@@ -27,8 +27,11 @@ pub type Flushed = openraft::storage::IOFlushed<Types>;
 pub type ForwardToLeader = errors::ForwardToLeader<Types>;
 pub type LogId = alias::LogIdOf<Types>;
 pub type Members = alias::StoredMembershipOf<Types>;
+pub type Membership = <Types as openraft::RaftTypeConfig>::Membership;
+pub type Metrics = RaftMetrics<Types>;
 pub type Raft = openraft::Raft<Types, Machine>;
 pub type RaftError<E = ClientWriteError<Types>> = errors::RaftError<Types, E>;
+pub type Response = openraft::raft::ClientWriteResponse<Types>;
 pub type Snapshot = alias::SnapshotOf<Types, SnapshotData>;
 pub type SnapshotMeta = alias::SnapshotMetaOf<Types>;
 pub type StorageResult<T> = io::Result<T>;
@@ -48,7 +51,7 @@ pub fn config(context: &Context) -> Config {
     }
 }
 
-pub fn metrics(raft: &Raft) -> RaftMetrics<Types> {
+pub fn metrics(raft: &Raft) -> Metrics {
     raft.metrics().borrow_watched().clone()
 }
 
@@ -73,13 +76,16 @@ impl Node {
     pub async fn read(&self, id: u64, command: &str) -> Reply {
         let is_relaxed = self.shared.context.setting("relaxed-reads");
         let option = LinearizerOption::from(ReadPolicy::ReadIndex).with_relaxed(is_relaxed);
-        if let Err(error) = self.raft.ensure_linearizable(option).await {
-            return refuse(error);
-        }
+        let floor = self.shared.contract().read_floor();
+        let read = match self.raft.ensure_linearizable(option).await {
+            Ok(read) => Some(*read.log_id()),
+            Err(error) => return refuse(error),
+        };
         // A relaxed read need not reflect a committed entry that nobody has seen.
         if !is_relaxed {
             self.shared.context.report(Event::Read(id));
         }
+        self.shared.check(|contract| contract.read(floor, read, is_relaxed));
         Reply::Ok(self.machine.read(command))
     }
 

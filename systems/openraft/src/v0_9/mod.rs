@@ -21,8 +21,11 @@ pub type Flushed = openraft::storage::LogFlushed<Types>;
 pub type ForwardToLeader = error::ForwardToLeader<u64, EmptyNode>;
 pub type LogId = openraft::LogId<u64>;
 pub type Members = openraft::StoredMembership<u64, EmptyNode>;
+pub type Membership = openraft::Membership<u64, EmptyNode>;
+pub type Metrics = RaftMetrics<u64, EmptyNode>;
 pub type Raft = openraft::Raft<Types>;
 pub type RaftError<E = ClientWriteError<u64, EmptyNode>> = error::RaftError<u64, E>;
+pub type Response = openraft::raft::ClientWriteResponse<Types>;
 pub type Snapshot = openraft::Snapshot<Types>;
 pub type SnapshotMeta = openraft::SnapshotMeta<u64, EmptyNode>;
 pub type StorageResult<T> = Result<T, openraft::StorageError<u64>>;
@@ -32,7 +35,7 @@ pub fn config(_: &Context) -> Config {
     Config::default()
 }
 
-pub fn metrics(raft: &Raft) -> RaftMetrics<u64, EmptyNode> {
+pub fn metrics(raft: &Raft) -> Metrics {
     raft.metrics().borrow().clone()
 }
 
@@ -55,10 +58,13 @@ pub fn complete(callback: Flushed, result: StorageResult<()>) {
 
 impl Node {
     pub async fn read(&self, id: u64, command: &str) -> Reply {
-        if let Err(error) = self.raft.ensure_linearizable().await {
-            return refuse(error);
-        }
+        let floor = self.shared.contract().read_floor();
+        let read = match self.raft.ensure_linearizable().await {
+            Ok(read) => read,
+            Err(error) => return refuse(error),
+        };
         self.shared.context.report(Event::Read(id));
+        self.shared.check(|contract| contract.read(floor, read, false));
         Reply::Ok(self.machine.read(command))
     }
 

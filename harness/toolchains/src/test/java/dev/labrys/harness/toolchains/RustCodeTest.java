@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs `clippy` and the tests of the Rust code.
 @Tag("night-languages")
@@ -17,15 +17,13 @@ final class RustCodeTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @CsvSource({"sdk/rust, true", "systems/raft-rs, true", "systems/openraft, false"})
-  void checksCrate(String directory, boolean hasTests) throws Exception {
+  @ValueSource(strings = {"sdk/rust", "systems/raft-rs", "systems/openraft"})
+  void checksCrate(String directory) throws Exception {
 
     // The features of openraft's adapter exclude each other.
     String features = directory.endsWith("openraft") ? "--features one" : "--all-features";
     cargo(directory, "clippy --locked --all-targets %s -- -D warnings".formatted(features));
-    if (hasTests) {
-      cargo(directory, "test --locked --all-features");
-    }
+    cargo(directory, "test --locked " + features);
   }
 
   @Test
