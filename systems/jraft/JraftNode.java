@@ -1,6 +1,3 @@
-import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
-import java.util.List;
-import java.util.Objects;
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.FSMCaller;
 import com.alipay.sofa.jraft.Iterator;
@@ -12,6 +9,7 @@ import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -35,6 +33,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -86,7 +86,8 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
     NodeManager.getInstance().addAddress(self.getEndpoint());
     // The callbacks need the node, and may run before its initialization has finished.
     node =
-        IS_OBSERVED ? new ObservedNode(GROUP, self, all.getPeers(), events)
+        IS_OBSERVED
+            ? new ObservedNode(GROUP, self, all.getPeers(), events)
             : RaftServiceFactory.createRaftNode(GROUP, self);
   }
 
@@ -149,7 +150,8 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
       options.setServiceFactory(new FileLog.Factory());
     }
     JraftNode node =
-        new JraftNode(self, all, options, Path.of(args[4]), reads, new EventFile(args[8], IS_OBSERVED));
+        new JraftNode(
+            self, all, options, Path.of(args[4]), reads, new EventFile(args[8], IS_OBSERVED));
     node.start(options, Integer.getInteger("init-delay"));
     LineServer.serve(args[2], Integer.parseInt(args[3]), node, Thread.ofVirtual().factory());
   }
@@ -279,7 +281,8 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
       events.require(
           appliedBefore <= index && index <= applied,
           "Read Index",
-          "a read got the index %d, although entry %d was applied when it arrived, and entry %d when it was released",
+          "a read got the index %d, although entry %d was applied when it arrived, and entry %d"
+              + " when it was released",
           index,
           appliedBefore,
           applied);
@@ -379,7 +382,8 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
       members.addPeer(peer(name));
     }
     CompletableFuture<Status> result = new CompletableFuture<>();
-    events.propose(members.getPeers().stream().map(peer -> all.getPeers().indexOf(peer) + 1).toList());
+    events.propose(
+        members.getPeers().stream().map(peer -> all.getPeers().indexOf(peer) + 1).toList());
     node.changePeers(members, result::complete);
     requireOk(result.get());
   }

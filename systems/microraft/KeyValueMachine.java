@@ -15,6 +15,7 @@ final class KeyValueMachine implements StateMachine, InternalCommitAware {
   private final Contract contract;
 
   /// A `get` that bypasses the log.
+  ///
   /// @param usesLease whether no quorum confirms it, so that only its client can check it
   record Query(long request, String command, boolean usesLease) {}
 

@@ -137,7 +137,8 @@ final class RatisNode extends BaseStateMachine implements KeyValues.Replica {
             .map(peer -> RaftPeer.newBuilder().setId(peer[0]).setAddress(peer[1]).build())
             .toList();
     Reads reads = Reads.valueOf(args[6].toUpperCase());
-    RatisNode node = new RatisNode(args[0], peers, properties, reads, new EventFile(args[11], IS_OBSERVED));
+    RatisNode node =
+        new RatisNode(args[0], peers, properties, reads, new EventFile(args[11], IS_OBSERVED));
     LineServer.serve(args[3], Integer.parseInt(args[4]), node, Thread.ofVirtual().factory());
   }
 

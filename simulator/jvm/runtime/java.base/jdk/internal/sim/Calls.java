@@ -85,7 +85,8 @@ public final class Calls {
     return Machine.current().volume.find(file).filter(Inode::hasUnsyncedWrites).isPresent();
   }
 
-  /// Replaces the method of the SDK's class `RanBlocks`. Probes and debug messages are not reported.
+  /// Replaces the method of the SDK's class `RanBlocks`. Probes and debug messages are not
+  /// reported.
   public static void enterBlock(String name) {
     if (isSimulated() && !current.isLogging) {
       current.machine.hardware.ran(name);

@@ -242,7 +242,10 @@ public final class SimCluster
 
   /// Counts the request to transfer a server's leadership, which the simulator sees only as bytes.
   public void reportHandover(NodeId leader, NodeId target) {
-    simulation.situations().count(Situation.HANDOVER, machine(leader).node().number(), machine(target).node().number());
+    simulation
+        .situations()
+        .count(
+            Situation.HANDOVER, machine(leader).node().number(), machine(target).node().number());
   }
 
   @Override

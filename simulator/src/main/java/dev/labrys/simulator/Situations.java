@@ -179,7 +179,8 @@ final class Situations implements Observer {
   @Override
   public void output(long nanos, int node, Output output) {
     Replica replica = replica(node);
-    if (output instanceof Event.Members && simulation.features().contains(Feature.ACKNOWLEDGMENTS)) {
+    if (output instanceof Event.Members
+        && simulation.features().contains(Feature.ACKNOWLEDGMENTS)) {
       // The node has only proposed these voters.
       return;
     }

@@ -105,7 +105,9 @@ public final class Hints implements AutoCloseable {
   }
 
   private void extendBaseline(Deadline deadline) throws IOException {
-    for (; baseline.hasNext() && ((runs < MIN_RUNS && passes < MIN_RUNS / 2) || !deadline.isOver()); runs++) {
+    for (;
+        baseline.hasNext() && ((runs < MIN_RUNS && passes < MIN_RUNS / 2) || !deadline.isOver());
+        runs++) {
       Spectrum spectrum = new Spectrum();
       if (observe(baseline.next().experiment().get(), spectrum, deadline).conclusion().status()
           == Status.VALID) {

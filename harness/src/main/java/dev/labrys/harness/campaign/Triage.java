@@ -1,6 +1,5 @@
 package dev.labrys.harness.campaign;
 
-import dev.labrys.harness.experiment.spec.ReleaseBug;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.harness.experiment.ProbeLog;
@@ -9,6 +8,7 @@ import dev.labrys.harness.experiment.spec.BugSymptom;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.experiment.spec.KnownFindings;
+import dev.labrys.harness.experiment.spec.ReleaseBug;
 import dev.labrys.harness.systemfile.BugFolder;
 import dev.labrys.harness.systemfile.Fixes;
 import dev.labrys.history.record.RunEvents;

@@ -301,8 +301,7 @@ public final class SimulatedRun {
       return true;
     }
     boolean continues =
-        Continuation.after(violation.property()).isPresent()
-            && isKnown(violation, recorder);
+        Continuation.after(violation.property()).isPresent() && isKnown(violation, recorder);
     if (continues) {
       recorder.record(new Entry.Continued(violation.property()));
     }
@@ -351,8 +350,9 @@ public final class SimulatedRun {
     });
     try (ServerCluster cluster = new ServerCluster(simulation, hardware, servers)) {
       FaultPlan plan = FaultPlan.of(context, cluster);
-      if (!cluster.awaitsStarts() || plan.plan().initialFaults().stream()
-          .anyMatch(fault -> fault.kind() == FaultKind.CRASH_POINT)) {
+      if (!cluster.awaitsStarts()
+          || plan.plan().initialFaults().stream()
+              .anyMatch(fault -> fault.kind() == FaultKind.CRASH_POINT)) {
         cluster.startCold();
       } else {
         cluster.start();
@@ -367,10 +367,10 @@ public final class SimulatedRun {
           .malformedStatuses()
           .forEach(reason -> recorder.record(new Entry.AdapterFailed(reason)));
     } finally {
-    milestones.counts.forEach((node, counts) ->
-        counts.forEach((milestone, count) ->
-            recorder.record(
-                new Entry.MilestoneLogged(NodeId.numbered(node).name(), milestone, count))));
+      milestones.counts.forEach((node, counts) ->
+          counts.forEach((milestone, count) ->
+              recorder.record(
+                  new Entry.MilestoneLogged(NodeId.numbered(node).name(), milestone, count))));
     }
   }
 
@@ -388,7 +388,9 @@ public final class SimulatedRun {
 
   private void endAtOutage(Violation outage, RunRecorder recorder) {
     // After a known crash, liveness is not checked.
-    if (endsAtViolation && !isKnown(outage, recorder) && recorder.events().all(Entry.Continued.class).isEmpty()) {
+    if (endsAtViolation
+        && !isKnown(outage, recorder)
+        && recorder.events().all(Entry.Continued.class).isEmpty()) {
       throw new ViolationException(outage.property(), List.of(), outage.evidence());
     }
   }

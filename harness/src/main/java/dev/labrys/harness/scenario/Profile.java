@@ -36,7 +36,8 @@ enum Profile {
   /// system serves, which would look like an outage.
   private static final long MIN_TIMEOUT = SECOND / 2;
 
-  /// The election timeouts until there is a first leader. A run of binaries or real nodes begins with one.
+  /// The election timeouts until there is a first leader. A run of binaries or real nodes begins
+  /// with one.
   final double warmUp;
 
   /// The percentage of phases with a slow network. On loopback, the time between a message and its

@@ -1,6 +1,5 @@
 package dev.labrys.harness.bench;
 
-import dev.labrys.harness.experiment.spec.ReleaseBug;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
@@ -10,6 +9,7 @@ import dev.labrys.harness.campaign.Triage;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.experiment.spec.KnownFindings;
+import dev.labrys.harness.experiment.spec.ReleaseBug;
 import dev.labrys.harness.systemfile.BugFolder;
 import dev.labrys.harness.systemfile.Fixes;
 import dev.labrys.harness.systemfile.Systems;
@@ -44,7 +44,7 @@ record BugCase(
                 .filter(BugFolder::hasFix)
                 .map(BugCase::patched),
             ReleaseBug.parseAll(Files.readString(releases)).stream().map(BugCase::release))
-.toList();
+        .toList();
   }
 
   private static BugCase patched(BugFolder bug) {

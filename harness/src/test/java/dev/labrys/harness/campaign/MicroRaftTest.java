@@ -1,19 +1,19 @@
 package dev.labrys.harness.campaign;
 
-import dev.labrys.harness.experiment.spec.RegressionTest;
-import dev.labrys.harness.experiment.Run;
-import dev.labrys.harness.experiment.store.RunFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
+import dev.labrys.harness.experiment.Run;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.SimulatedRun;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.RegressionTest;
+import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.scenario.Scenarios;
 import dev.labrys.harness.scenario.Swarm;
 import dev.labrys.history.Operation;
@@ -69,7 +69,8 @@ final class MicroRaftTest {
         CommandLineResult.in(folder, "replay", folder.toString(), "--trust", "--hints");
 
     assertThat(replay.out() + replay.err())
-        .containsPattern("RaftState\\.installGroupMembers \\(RaftState.java:\\d+\\) ran shortly before");
+        .containsPattern(
+            "RaftState\\.installGroupMembers \\(RaftState.java:\\d+\\) ran shortly before");
   }
 
   @Test

@@ -1,15 +1,15 @@
 package dev.labrys.harness.cli;
 
-import java.time.Duration;
-import dev.labrys.harness.experiment.RunResult;
-import dev.labrys.checker.result.Violation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
+import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.store.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,7 +99,10 @@ final class JavaServerTest {
 
   @Test
   void outageEndsTheRunAndIsOneFinding() throws IOException {
-    edit("store/Server.java", "String write\\(.*", "$0 if (System.nanoTime() - START > 3e9) throw new IOException();");
+    edit(
+        "store/Server.java",
+        "String write\\(.*",
+        "$0 if (System.nanoTime() - START > 3e9) throw new IOException();");
     edit("store/Server.java", "class Server .*", "$0 static final long START = System.nanoTime();");
 
     CommandLineResult run = labrys(RUN.replace("5s", "5m") + " --faults none");

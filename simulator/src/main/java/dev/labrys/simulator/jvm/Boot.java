@@ -1,15 +1,15 @@
 package dev.labrys.simulator.jvm;
 
-import java.nio.ByteBuffer;
-import java.util.stream.Collectors;
-import dev.labrys.simulator.server.ServerProcess;
-import java.util.Set;
 import dev.labrys.simulator.os.file.Durability;
+import dev.labrys.simulator.server.ServerProcess;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// What the host needs to start one process. It travels in the settings of a `start`.
 ///

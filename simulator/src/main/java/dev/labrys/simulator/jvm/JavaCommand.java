@@ -1,6 +1,5 @@
 package dev.labrys.simulator.jvm;
 
-import java.util.stream.Collectors;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.util.TreeMap;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A command line of the `java` launcher.
@@ -44,17 +44,26 @@ public record JavaCommand(
   /// Returns this command with an entry at the start of its class path.
   public JavaCommand preceding(Path entry) {
     return new JavaCommand(
-        options, Stream.concat(Stream.of(entry), classPath.stream()).toList(), properties, arguments);
+        options,
+        Stream.concat(Stream.of(entry), classPath.stream()).toList(),
+        properties,
+        arguments);
   }
 
   /// Returns the words that start this program on a JVM without verification of its classes.
   public List<String> unverified(String java) {
     List<String> words =
-        new ArrayList<>(List.of(java, "-XX:-PrintWarnings", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+        new ArrayList<>(
+            List.of(
+                java,
+                "-XX:-PrintWarnings",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote"));
     words.addAll(options);
     properties.forEach((name, value) -> words.add("-D%s=%s".formatted(name, value)));
     words.add("-cp");
-    words.add(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
+    words.add(
+        classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
     words.addAll(arguments);
     return words;
   }

@@ -1,32 +1,32 @@
 package dev.labrys.simulator.jvm;
 
-import dev.labrys.history.record.node.AdapterException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import dev.labrys.cluster.Capabilities;
-import dev.labrys.cluster.Capability;
-import dev.labrys.simulator.os.Clock;
-import java.util.function.Consumer;
-import dev.labrys.simulator.api.Debuggee;
-import java.util.Deque;
-import dev.labrys.simulator.os.Devices;
-import java.util.function.Function;
-import dev.labrys.sdk.node.Input;
-import java.util.List;
-import java.util.Map;
-import dev.labrys.simulator.api.Nodes;
-import java.util.Optional;
-import dev.labrys.sdk.node.Output;
-import dev.labrys.history.Seed;
-import dev.labrys.simulator.server.ServerProcess;
-import java.util.Set;
-import dev.labrys.simulator.linux.SimProcess;
-import java.nio.charset.StandardCharsets;
-import java.util.TreeMap;
 import static dev.labrys.simulator.NodeDevices.LOOKAHEAD_NANOS;
 
+import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.Capability;
+import dev.labrys.history.Seed;
+import dev.labrys.history.record.node.AdapterException;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.simulator.api.Debuggee;
+import dev.labrys.simulator.api.Nodes;
 import dev.labrys.simulator.linux.Machine;
+import dev.labrys.simulator.linux.SimProcess;
+import dev.labrys.simulator.os.Clock;
+import dev.labrys.simulator.os.Devices;
 import dev.labrys.simulator.os.net.Network;
+import dev.labrys.simulator.server.ServerProcess;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// A Java server that runs on the patched JDK, in a child process.
 ///
@@ -146,8 +146,7 @@ public final class JvmProcess implements ServerProcess, Devices {
       case Output.Append(String file, byte[] message) when file.equals(Boot.REFUSALS) ->
           refusals.add(new String(message, StandardCharsets.UTF_8));
       case Output.Append(String file, byte[] ports) when file.equals(Boot.PORTS) ->
-          machine.network.setSiblingPorts(
-              Boot.decodePorts(ports));
+          machine.network.setSiblingPorts(Boot.decodePorts(ports));
       case Output.Print(String line) -> listener.print(line);
       case Output.Crash(String reason) ->
           throw new AdapterException("the JVM that simulates the nodes has failed: " + reason);

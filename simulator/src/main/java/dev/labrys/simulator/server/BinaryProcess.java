@@ -1,25 +1,25 @@
 package dev.labrys.simulator.server;
 
-import dev.labrys.cluster.Capabilities;
-import dev.labrys.cluster.Capability;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import dev.labrys.simulator.api.Debuggee;
-import dev.labrys.sdk.node.Input;
-import java.util.List;
-import java.util.Map;
-import dev.labrys.cluster.NodeConditions;
-import java.util.Optional;
-import dev.labrys.sdk.node.Output;
-import dev.labrys.simulator.linux.ProcessorPin;
-import java.util.random.RandomGenerator;
-import dev.labrys.history.Seed;
-import java.util.Set;
-import dev.labrys.simulator.linux.SimProcess;
 import static dev.labrys.simulator.NodeDevices.LOOKAHEAD_NANOS;
 
+import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.NodeConditions;
+import dev.labrys.history.Seed;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.NodeDevices;
+import dev.labrys.simulator.api.Debuggee;
 import dev.labrys.simulator.linux.Machine;
+import dev.labrys.simulator.linux.ProcessorPin;
+import dev.labrys.simulator.linux.SimProcess;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /// A server that runs on the simulated Linux, beside its gateway.
 public final class BinaryProcess implements ServerProcess {
@@ -151,7 +151,11 @@ public final class BinaryProcess implements ServerProcess {
       listener.emit(
           new Output.Abort(
               "n%d exited with code %d. Its last output:\n%s\nIf that does not explain it: the simulation had just refused %s. Supply a missing file in the field 'simulated-files', list a call that the server can do without in 'refused-calls', and write only below {data} or $TMPDIR"
-                  .formatted(machine.number(), code, String.join("\n", listener.tail(MAX_QUOTED)), String.join(", ", gaps))));
+                  .formatted(
+                      machine.number(),
+                      code,
+                      String.join("\n", listener.tail(MAX_QUOTED)),
+                      String.join(", ", gaps))));
     }
   }
 }

@@ -64,10 +64,7 @@ final class Server implements Node, ServerProcess.Listener {
   /// @param onLine receives each line that the server prints
   /// @param onExit receives its exit code
   record Setup(
-      Launch launch,
-      Optional<List<String>> gateway,
-      Consumer<String> onLine,
-      IntConsumer onExit) {}
+      Launch launch, Optional<List<String>> gateway, Consumer<String> onLine, IntConsumer onExit) {}
 
   Server(ServerProcess.Driver driver, ServerProcess.Startup startup, Setup setup) {
     this.startup = startup;
@@ -134,7 +131,7 @@ final class Server implements Node, ServerProcess.Listener {
         machine
             .start(
                 command,
- startup.platform().environment(),
+                startup.platform().environment(),
                 line -> {
                   last.set(line);
                   emit(new Output.Print("gateway: " + line));

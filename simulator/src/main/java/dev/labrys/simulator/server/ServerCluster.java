@@ -1,8 +1,5 @@
 package dev.labrys.simulator.server;
 
-import dev.labrys.sdk.node.Output;
-import dev.labrys.history.record.node.Situation;
-import dev.labrys.cluster.Tactic;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
@@ -17,6 +14,7 @@ import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.Tactic;
 import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.membership.Rejoins;
@@ -24,8 +22,10 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.UnexpectedExit;
+import dev.labrys.history.record.node.Situation;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.CrashPoints;
 import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.SimNode;
@@ -203,7 +203,10 @@ public final class ServerCluster
     conditions.require(capabilities);
     // If the driver can stall threads, the timers of the kernel and of the gateway keep running.
     hardware.setConditions(
-        id, capabilities.has(Capability.STALL_THREADS) ? conditions.with(NodeConditions.Timers.drifting(conditions.timers().driftMillionths())) : conditions);
+        id,
+        capabilities.has(Capability.STALL_THREADS)
+            ? conditions.with(NodeConditions.Timers.drifting(conditions.timers().driftMillionths()))
+            : conditions);
     member(id).conditions = conditions;
     member(id).applyStall();
   }
@@ -235,8 +238,8 @@ public final class ServerCluster
   public void transfer(NodeId id) throws IOException {
     capabilities.require(Capability.TRANSFER_LEADERSHIP);
     if (capabilities.has(Capability.OBSERVE_STEPS)) {
-leader().ifPresent(leader -> hardware.reportHandover(leader, id));
-}
+      leader().ifPresent(leader -> hardware.reportHandover(leader, id));
+    }
     program.as(Program.Admin.class).transfer(List.copyOf(members), id);
   }
 
@@ -490,10 +493,7 @@ leader().ifPresent(leader -> hardware.reportHandover(leader, id));
       if (isUnexpected) {
         exits.add(
             new UnexpectedExit(
-                OptionalInt.of(code),
-                false,
-                tail(Integer.MAX_VALUE),
-                node.incarnation() + 1));
+                OptionalInt.of(code), false, tail(Integer.MAX_VALUE), node.incarnation() + 1));
       }
       // Nobody else repeats a start that was not awaited, to see whether it fails again.
       isRetrying = isUnexpected && !awaitsStarts() && !isRetrying && !server().ready.isDone();
@@ -535,7 +535,7 @@ leader().ifPresent(leader -> hardware.reportHandover(leader, id));
       if (next != stall && node.isUp() && capabilities.has(Capability.STALL_THREADS)) {
         stall = next;
         ServerProcess process = server().process;
-node.enqueue(server().task(() -> process.stall(next)));
+        node.enqueue(server().task(() -> process.stall(next)));
       }
     }
 

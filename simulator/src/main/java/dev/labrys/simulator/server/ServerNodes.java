@@ -1,10 +1,9 @@
 package dev.labrys.simulator.server;
 
-import dev.labrys.simulator.api.Debuggee;
-import java.util.Optional;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
+import dev.labrys.simulator.api.Debuggee;
 import dev.labrys.simulator.api.Nodes;
 import dev.labrys.simulator.linux.FileView;
 import dev.labrys.simulator.os.file.Durability;
@@ -13,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;

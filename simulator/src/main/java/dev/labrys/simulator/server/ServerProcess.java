@@ -1,22 +1,22 @@
 package dev.labrys.simulator.server;
 
-import java.util.function.Consumer;
-import dev.labrys.simulator.api.Debuggee;
-import dev.labrys.simulator.os.file.Durability;
-import java.util.HashMap;
-import dev.labrys.sdk.node.Input;
-import dev.labrys.simulator.linux.Installation;
 import dev.labrys.cluster.Launch;
-import java.util.List;
-import dev.labrys.simulator.linux.Machine;
-import java.util.Map;
 import dev.labrys.cluster.NodeConditions;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Output;
+import dev.labrys.simulator.api.Debuggee;
+import dev.labrys.simulator.linux.Installation;
+import dev.labrys.simulator.linux.Machine;
+import dev.labrys.simulator.os.file.Durability;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import dev.labrys.sdk.node.Output;
-import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// The process of a server from its start to its end, as a driver runs it.
 public interface ServerProcess {

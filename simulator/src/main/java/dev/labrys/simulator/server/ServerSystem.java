@@ -1,12 +1,12 @@
 package dev.labrys.simulator.server;
 
-import java.util.Optional;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.keyvalue.line.Dialer;
 import dev.labrys.simulator.api.SimulatedSystem;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 
 /// A system whose `start` command runs on a simulated operating system.
 public interface ServerSystem extends SimulatedSystem {

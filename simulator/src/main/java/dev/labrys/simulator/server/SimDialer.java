@@ -77,7 +77,8 @@ record SimDialer(Simulation simulation, ServerNodes nodes, Fibers ticker) implem
 
     @Override
     public String exchange(String request, long deadline) throws IOException {
-      return call(request.getBytes(StandardCharsets.UTF_8), request.startsWith(READ), deadline).text();
+      return call(request.getBytes(StandardCharsets.UTF_8), request.startsWith(READ), deadline)
+          .text();
     }
 
     Output.Reply call(byte[] request, boolean isRead, long deadline) throws IOException {

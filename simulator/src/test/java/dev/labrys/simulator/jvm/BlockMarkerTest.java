@@ -1,17 +1,18 @@
 package dev.labrys.simulator.jvm;
 
-import java.lang.classfile.ClassFile;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.jar.JarFile;
-import java.util.List;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.labrys.sdk.Bugs;
 import dev.labrys.simulator.jvm.rewrite.BlockMarker;
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
 import java.lang.classfile.instruction.ConstantInstruction;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.jar.JarFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class BlockMarkerTest {
   /// A library with the patch of a known bug.
@@ -41,7 +42,8 @@ final class BlockMarkerTest {
                   .flatMap(method -> method.code().orElseThrow().elementStream())
                   .filter(ConstantInstruction.class::isInstance)
                   .map(each -> ((ConstantInstruction) each).constantValue().toString())
-                  .filter(name -> name.startsWith("BlockMarkerTest$Library.sign@BlockMarkerTest.java:")))
+                  .filter(name ->
+                      name.startsWith("BlockMarkerTest$Library.sign@BlockMarkerTest.java:")))
           .hasSize(2);
     }
   }

@@ -1,37 +1,37 @@
 package dev.labrys.simulator.jvm;
 
-import java.util.function.Consumer;
-import java.util.HashMap;
-import java.util.HashSet;
-import dev.labrys.sdk.node.Input;
-import dev.labrys.simulator.linux.Installation;
 import dev.labrys.cluster.Launch;
-import java.util.LinkedHashMap;
-import java.util.Objects;
-import dev.labrys.cluster.watch.Readiness;
-import dev.labrys.simulator.server.ServerProcess;
 import dev.labrys.cluster.host.FileTrees;
+import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.node.Observer;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.Simulation;
 import dev.labrys.simulator.api.Nodes;
 import dev.labrys.simulator.api.SimulatedSystem;
+import dev.labrys.simulator.linux.Installation;
 import dev.labrys.simulator.os.file.Durability;
 import dev.labrys.simulator.protocol.ChildPool;
+import dev.labrys.simulator.server.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /// Simulated nodes that run a main class of these tests.
 final class TestCluster implements AutoCloseable {
@@ -60,7 +60,9 @@ final class TestCluster implements AutoCloseable {
       this.driver =
           JvmProcess.driver(
               POOL.open(),
-              words -> new JavaCommand(List.of(), List.of(), Map.of("node", words.getFirst()), arguments));
+              words ->
+                  new JavaCommand(
+                      List.of(), List.of(), Map.of("node", words.getFirst()), arguments));
     }
 
     @Override

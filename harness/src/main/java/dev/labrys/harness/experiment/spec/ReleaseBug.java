@@ -1,14 +1,14 @@
 package dev.labrys.harness.experiment.spec;
 
-import java.util.List;
-import java.util.Optional;
-import dev.labrys.history.record.RunEvents;
-import dev.labrys.cluster.Settings;
-import dev.labrys.harness.systemfile.Systems;
 import dev.labrys.checker.result.Violation;
+import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
+import dev.labrys.harness.systemfile.Systems;
+import dev.labrys.history.record.RunEvents;
+import java.util.List;
+import java.util.Optional;
 
 /// A bug of an old release that its maintainers have described; see `systems/releases.yaml`.
 ///
@@ -41,7 +41,8 @@ public record ReleaseBug(
         fields.optional("logged", YamlFields::text));
   }
 
-  /// Returns the links to the traced bugs of a cluster's release that have a violation as a symptom.
+  /// Returns the links to the traced bugs of a cluster's release that have a violation as a
+  /// symptom.
   public static List<String> similarTo(Violation violation, ClusterPlan cluster, RunEvents events) {
     return BUNDLED.stream()
         .filter(bug -> bug.isTraced && bug.system.equals(cluster.tested().name()))

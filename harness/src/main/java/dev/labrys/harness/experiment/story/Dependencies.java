@@ -2,13 +2,13 @@ package dev.labrys.harness.experiment.story;
 
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Summary;
+import dev.labrys.simulator.ReplicaState;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
-import dev.labrys.simulator.ReplicaState;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import dev.labrys.sdk.node.Summary;
 
 /// The dependency graph of a run.
 ///
@@ -38,7 +38,8 @@ record Dependencies(Execution execution) {
   sealed interface Part {
     boolean isWrittenBy(Moment moment);
 
-    /// Returns the messages that write this part, and that are not simply sent again if they are lost.
+    /// Returns the messages that write this part, and that are not simply sent again if they are
+    /// lost.
     default Set<Summary.Kind> messages() {
       return Set.of();
     }
@@ -244,7 +245,8 @@ record Dependencies(Execution execution) {
   }
 
   private Stream<Edge> commit(long index, Moment moment) {
-    if (!first(moment, each -> each.commits(index) || each.applies(index)).allMatch(moment::equals)) {
+    if (!first(moment, each -> each.commits(index) || each.applies(index))
+        .allMatch(moment::equals)) {
       return firstCommit(index, moment);
     }
     return Stream.of(

@@ -250,7 +250,8 @@ final class Execution implements Observer {
         cursor.hasPanicked = true;
         moment.panics = true;
       }
-      // A state that is reported only at startup would soon be outdated, and voters are only proposed.
+      // A state that is reported only at startup would soon be outdated, and voters are only
+      // proposed.
       case Event.State _, Event.Members _ when has(Feature.VOTES) && !has(Feature.STATE) -> {}
       case Event event -> record(moment, event);
       case Output.SetTimer _,

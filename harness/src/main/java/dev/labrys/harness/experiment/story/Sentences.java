@@ -1,7 +1,5 @@
 package dev.labrys.harness.experiment.story;
 
-import java.util.Set;
-import java.util.TreeSet;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
@@ -14,6 +12,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -100,9 +100,15 @@ final class Sentences {
                           .formatted(Math.ceilDiv(write.syncedNanos - moment.nanos, 1_000_000))
                       : "not synced");
       case Action.Sends(Message message) ->
-          "sends %s to %s%s".formatted(name(message.summary), names(receivers(message.summary, all)), describeLoss(message.summary, all));
+          "sends %s to %s%s"
+              .formatted(
+                  name(message.summary),
+                  names(receivers(message.summary, all)),
+                  describeLoss(message.summary, all));
       case Action.Responds(Message response, boolean isLater) ->
-          (isLater ? "later " : "") + verb(response) + (response.isLost() ? " (the response is lost)" : "");
+          (isLater ? "later " : "")
+              + verb(response)
+              + (response.isLost() ? " (the response is lost)" : "");
       case Action.Replies(Output.Result result) ->
           switch (result) {
                 case OK -> "replies to a client";
@@ -134,7 +140,9 @@ final class Sentences {
   /// Names the receivers that get no copy of a message.
   private static String describeLoss(Summary summary, List<Action> actions) {
     Set<Integer> lost = new TreeSet<>(receivers(summary, actions));
-    boolean isAll = !lost.removeAll(sent(summary, actions).filter(each -> !each.isLost()).map(each -> each.to).toList());
+    boolean isAll =
+        !lost.removeAll(
+            sent(summary, actions).filter(each -> !each.isLost()).map(each -> each.to).toList());
     if (lost.isEmpty()) {
       return "";
     }

@@ -1,8 +1,5 @@
 package dev.labrys.harness.experiment.story;
 
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Queue;
 import static dev.labrys.harness.experiment.story.Dependencies.DIRECT;
 import static dev.labrys.harness.experiment.story.Dependencies.INDIRECT;
 
@@ -12,16 +9,19 @@ import dev.labrys.harness.experiment.story.Dependencies.Edge;
 import dev.labrys.harness.experiment.story.Dependencies.Entry;
 import dev.labrys.harness.experiment.story.Dependencies.Part;
 import dev.labrys.harness.experiment.story.Dependencies.Vertex;
-import java.util.PriorityQueue;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.sdk.node.Summary;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -234,7 +234,11 @@ final class Slice {
     Optional<Moment> arrival = request(id, end, rank + DIRECT);
     Optional<Moment> append = arrival.filter(Moment::changesLog);
     if (append.isPresent()) {
-      entry(append.get().node, append.get().after.log().lastIndex(), execution.moments().getLast(), rank);
+      entry(
+          append.get().node,
+          append.get().after.log().lastIndex(),
+          execution.moments().getLast(),
+          rank);
     } else if (reply.isPresent()) {
       // A read should reflect everything that was committed when it arrived.
       long committed =

@@ -1,37 +1,37 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.history.record.node.AdapterException;
-import dev.labrys.simulator.server.BinaryProcess;
-import dev.labrys.simulator.protocol.ChildPool;
-import dev.labrys.simulator.jvm.JavaCommand;
-import dev.labrys.simulator.jvm.JvmProcess;
-import dev.labrys.cluster.NodeId;
-import dev.labrys.simulator.server.Placement;
-import dev.labrys.cluster.Release;
-import dev.labrys.simulator.server.ServerProcess;
-import dev.labrys.cluster.SystemMissingException;
-import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Release;
+import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.host.UserCache;
 import dev.labrys.cluster.keyvalue.line.Dialer;
 import dev.labrys.cluster.keyvalue.line.SocketDialer;
 import dev.labrys.harness.systemfile.access.StartProbe;
 import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.history.Seed;
+import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.history.record.node.Observer;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.Simulation;
 import dev.labrys.simulator.api.NotSimulatedException;
-import dev.labrys.simulator.server.ServerCluster;
-import dev.labrys.simulator.server.ServerNodes;
-import dev.labrys.simulator.server.ServerSystem;
+import dev.labrys.simulator.jvm.JavaCommand;
+import dev.labrys.simulator.jvm.JvmProcess;
 import dev.labrys.simulator.jvm.JvmRuntime;
 import dev.labrys.simulator.linux.Installation;
 import dev.labrys.simulator.os.file.Durability;
 import dev.labrys.simulator.os.file.Volume;
+import dev.labrys.simulator.protocol.ChildPool;
+import dev.labrys.simulator.server.BinaryProcess;
+import dev.labrys.simulator.server.Placement;
+import dev.labrys.simulator.server.ServerCluster;
+import dev.labrys.simulator.server.ServerNodes;
+import dev.labrys.simulator.server.ServerProcess;
+import dev.labrys.simulator.server.ServerSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -186,14 +186,13 @@ record SimulatedServers(
       environment.put("JDK_JAVA_OPTIONS", JvmRuntime.SIMULATED_OPTION);
     }
     return new ServerProcess.Platform(
-            traits().installation,
-            Durability.valueOf(chosen.options().text(FILE_SYSTEM_SETTING).toUpperCase(Locale.ROOT)),
-            environment,
-            system.recipe().simulatedFiles().entrySet().stream()
-                .collect(
-                    Collectors.toMap(
-                        file -> Path.of("/").resolve(file.getKey()), Map.Entry::getValue)),
-            traits().gaps);
+        traits().installation,
+        Durability.valueOf(chosen.options().text(FILE_SYSTEM_SETTING).toUpperCase(Locale.ROOT)),
+        environment,
+        system.recipe().simulatedFiles().entrySet().stream()
+            .collect(
+                Collectors.toMap(file -> Path.of("/").resolve(file.getKey()), Map.Entry::getValue)),
+        traits().gaps);
   }
 
   /// @throws NotSimulatedException if the system can't be simulated on this machine
@@ -224,7 +223,10 @@ record SimulatedServers(
           () -> {
             ChildPool jvms =
                 new ChildPool(
-                        Builds.jvmHost(launcher.builds().instrument(command, launcher.file(), launcher.settings())),
+                        Builds.jvmHost(
+                            launcher
+                                .builds()
+                                .instrument(command, launcher.file(), launcher.settings())),
                         launcher.builds().mode().addNodeVariables(new HashMap<>()))
                     .limitedTo(Runtime.getRuntime().availableProcessors());
             try {
@@ -268,8 +270,10 @@ record SimulatedServers(
     Installation installation =
         new Installation(() -> Stub.folder(system.name()), mounts, system.recipe().refusedCalls());
     Set<Feature> features = EnumSet.of(Feature.PROCESS, Feature.UNORDERED);
-    Traits found = new Traits(installation, jvms, EnumSet.copyOf(features), new HashSet<>(), version);
-    StartProbe probe = new StartProbe(system.name(), jvms.isPresent() ? "java-servers.md" : "binaries.md");
+    Traits found =
+        new Traits(installation, jvms, EnumSet.copyOf(features), new HashSet<>(), version);
+    StartProbe probe =
+        new StartProbe(system.name(), jvms.isPresent() ? "java-servers.md" : "binaries.md");
     SimulatedServers provisional =
         new SimulatedServers(
             system,
@@ -278,9 +282,14 @@ record SimulatedServers(
             shared,
             Optional.of(
                 new Traits(
-                    installation.collecting(probe.missingCalls()), jvms, features, Set.of(), version)));
+                    installation.collecting(probe.missingCalls()),
+                    jvms,
+                    features,
+                    Set.of(),
+                    version)));
     long first = probe.perform(observer -> provisional.startCluster(found, observer));
-    if (jvms.isEmpty() && probe.perform(observer -> provisional.startCluster(found, observer)) != first) {
+    if (jvms.isEmpty()
+        && probe.perform(observer -> provisional.startCluster(found, observer)) != first) {
       found.features.add(Feature.INEXACT);
       System.err.printf(
           "labrys: warning: two starts of %s with one seed differ, so its runs don't replay"

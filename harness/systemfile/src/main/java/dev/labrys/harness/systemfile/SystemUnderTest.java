@@ -1,6 +1,5 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.simulator.jvm.JavaCommand;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.LogPatterns;
@@ -19,6 +18,7 @@ import dev.labrys.cluster.membership.Rejoins;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.history.record.Tolerance;
 import dev.labrys.simulator.api.InProcessFactory;
+import dev.labrys.simulator.jvm.JavaCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -307,11 +307,15 @@ public record SystemUnderTest(
     return sentences;
   }
 
-  /// Returns whether the simulated nodes of this system can be built to report the code that they run.
+  /// Returns whether the simulated nodes of this system can be built to report the code that they
+  /// run.
   public boolean canReportCode() {
     return recipe.simulatesJava()
         || recipe
             .simulate()
-            .filter(command -> JavaCommand.isJava(command.words().getFirst()) || recipe.preparation().programs().containsKey("go")).isPresent();
+            .filter(command ->
+                JavaCommand.isJava(command.words().getFirst())
+                    || recipe.preparation().programs().containsKey("go"))
+            .isPresent();
   }
 }

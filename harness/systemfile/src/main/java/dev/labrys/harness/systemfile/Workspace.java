@@ -1,6 +1,5 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.simulator.protocol.ChildPool;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.Program;
@@ -15,6 +14,7 @@ import dev.labrys.simulator.api.InProcessFactory;
 import dev.labrys.simulator.api.SimulatedSystem;
 import dev.labrys.simulator.jvm.JvmRuntime;
 import dev.labrys.simulator.protocol.Adapter;
+import dev.labrys.simulator.protocol.ChildPool;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 public final class Workspace implements AutoCloseable {
   private final Builds builds;
   private final Memo<DescribedSimulation.Command, Adapter> adapters = new Memo<>();
-  private final SimulatedServers.Shared servers = new SimulatedServers.Shared(new Memo<>(), new Memo<>());
+  private final SimulatedServers.Shared servers =
+      new SimulatedServers.Shared(new Memo<>(), new Memo<>());
 
   public Workspace() {
     this(new BuildMode.Ordinary());

@@ -1,13 +1,13 @@
 package dev.labrys.sdk.internal;
 
+import dev.labrys.sdk.node.Output;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.LinkedHashSet;
-import dev.labrys.sdk.node.Output;
-import java.util.Set;
 
-/// Collects the blocks of code that an instrumented library runs in one step; see [Output.Ran].
-/// An instrumented library runs in a process of its own, on one thread.
+/// Collects the blocks of code that an instrumented library runs in one step; see [Output.Ran]. An
+/// instrumented library runs in a process of its own, on one thread.
 public final class RanBlocks {
   private static final Set<String> BLOCKS = new LinkedHashSet<>();
   private static boolean isMuted;

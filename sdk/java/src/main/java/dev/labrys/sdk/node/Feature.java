@@ -17,8 +17,8 @@ public enum Feature {
   /// For a server without [#STATE] and [#MESSAGES]: may report the [Event.State] that it has
   /// recovered, and the messages with which it requests and grants votes.
   VOTES,
-  /// For a server with [#VOTES]: reports every vote that it grants, every acknowledgment of entries,
-  /// and every configuration that it proposes.
+  /// For a server with [#VOTES]: reports every vote that it grants, every acknowledgment of
+  /// entries, and every configuration that it proposes.
   ACKNOWLEDGMENTS,
   /// Handles [Input.SetMembers], and reports [Event.Members].
   MEMBERS,

@@ -1,18 +1,19 @@
 package dev.labrys.sdk.server;
 
-import java.util.stream.Collectors;
-import java.util.List;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Writes `log` and `apply` events for a library that does not announce changes to its log. An
-/// entry is reported when it is applied, or earlier if [#sample] sees it. Reporting votes and acknowledgments is optional.
+/// entry is reported when it is applied, or earlier if [#sample] sees it. Reporting votes and
+/// acknowledgments is optional.
 public final class EventFile {
   private final OutputStream out;
 
@@ -123,7 +124,8 @@ public final class EventFile {
   }
 
   private void accept(int to, String kind, long term, long index, long logTerm) {
-    step("send " + to + " - " + kind + " " + term + " " + Math.max(0, index) + " " + logTerm + " 1");
+    step(
+        "send " + to + " - " + kind + " " + term + " " + Math.max(0, index) + " " + logTerm + " 1");
   }
 
   /// Reports voters that are about to be proposed, by their numbers.

@@ -1,39 +1,39 @@
 package dev.labrys.simulator.jvm.rewrite;
 
-import java.lang.classfile.instruction.BranchInstruction;
+import dev.labrys.sdk.internal.RanBlocks;
 import java.io.BufferedOutputStream;
-import java.lang.constant.ClassDesc;
+import java.io.IOException;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
-import java.nio.file.Files;
-import java.util.HashSet;
-import java.io.IOException;
+import java.lang.classfile.Instruction;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LineNumber;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
+import java.lang.constant.MethodTypeDesc;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.lang.classfile.MethodModel;
-import java.lang.constant.MethodTypeDesc;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import dev.labrys.sdk.internal.RanBlocks;
-import java.lang.classfile.Attributes;
-import java.lang.classfile.ClassTransform;
-import java.lang.classfile.Instruction;
-import java.lang.classfile.instruction.LineNumber;
-import java.lang.constant.ConstantDescs;
 
 /// Makes the classes of a library report each block of code that they run to [RanBlocks].
 ///
-/// JaCoCo's counters would not do: they say what has run in a JVM, but not on which node and in which
-/// step, and its API does not map them to lines.
+/// JaCoCo's counters would not do: they say what has run in a JVM, but not on which node and in
+/// which step, and its API does not map them to lines.
 public final class BlockMarker implements CodeTransform {
   private static final ClassDesc RAN_BLOCKS = ClassDesc.of(RanBlocks.class.getName());
   private static final MethodTypeDesc ENTER =

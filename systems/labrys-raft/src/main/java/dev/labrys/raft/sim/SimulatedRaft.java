@@ -22,7 +22,7 @@ public record SimulatedRaft(RaftSetup setup) implements SimulatedSystem {
                   Feature.FLEXIBLE,
                   Feature.RESIGNS,
                   Feature.VOTES,
- Feature.ACKNOWLEDGMENTS,
+                  Feature.ACKNOWLEDGMENTS,
                   Feature.READ_INDEX,
                   Feature.ALWAYS_REPLIES,
                   Feature.DISK_ERRORS,

@@ -1,7 +1,7 @@
 package dev.labrys.checker.run.crash;
 
-import java.util.List;
 import dev.labrys.history.record.Shortage;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -43,7 +43,8 @@ public final class CrashPatterns {
       Pattern.compile("^\\W*[Ee]rror\\b|\\b(ERROR|ERR|FTL)\\b|\\blevel\"?[=:]\\s*\"?error\\b");
 
   /// Matches the lines of a Java stack trace after the first.
-  private static final Pattern WITHIN_TRACE = Pattern.compile("(\\s+(at |\\.{3} \\d)|\\s*(Caused by|Suppressed): ).*");
+  private static final Pattern WITHIN_TRACE =
+      Pattern.compile("(\\s+(at |\\.{3} \\d)|\\s*(Caused by|Suppressed): ).*");
 
   /// The lines that may follow a stack trace that explains an exit.
   private static final int MAX_LINES_AFTER_TRACE = 3;

@@ -310,7 +310,8 @@ public final class Crashes {
 
   /// Returns the causes of a Java exception as further lines of evidence.
   static String causes(String output) {
-    return CAUSE.matcher(CrashPatterns.finalTrace(output).orElse(output))
+    return CAUSE
+        .matcher(CrashPatterns.finalTrace(output).orElse(output))
         .results()
         .map(cause -> "\n" + cause.group().replace("\t", ""))
         .collect(Collectors.joining());

@@ -91,7 +91,8 @@ final class FailedRestarts {
   private Optional<Failure> failure(List<Timed<Entry.Exited>> series) {
     String node = series.getFirst().entry().node();
     long firstNanos = series.getFirst().nanos();
-    return lastRestart(node, firstNanos).map(cause -> {
+    return lastRestart(node, firstNanos)
+        .map(cause -> {
           long restartNanos = restartNanos(cause, node);
           // If the node served after its restart, its first exit is a crash of its own.
           long fromNanos =

@@ -1,6 +1,5 @@
 package dev.labrys.checker.run.liveness;
 
-import java.util.List;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.history.record.Entry;
@@ -9,6 +8,7 @@ import dev.labrys.history.record.Request;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.Timed;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;

@@ -1,6 +1,5 @@
 package dev.labrys.checker.run.raft;
 
-import java.util.Optional;
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.history.record.node.Envelope;
 import dev.labrys.history.record.node.Observer;
@@ -15,6 +14,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 

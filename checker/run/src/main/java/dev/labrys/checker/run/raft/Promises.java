@@ -1,22 +1,22 @@
 package dev.labrys.checker.run.raft;
 
 import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Summary;
 import java.util.HashMap;
-import java.util.function.IntPredicate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
-import dev.labrys.sdk.node.Summary;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /// Checks servers that can't report their state, by the votes and acknowledgments that they send;
 /// see [Feature#ACKNOWLEDGMENTS].
 ///
 /// Each of those is a promise, and an election or a commit needs the promises of a majority. The
-/// checks rely on the order of events across nodes, so they apply only in simulation. The nodes don't
-/// say which configuration they use, so a majority of any that was proposed is enough.
+/// checks rely on the order of events across nodes, so they apply only in simulation. The nodes
+/// don't say which configuration they use, so a majority of any that was proposed is enough.
 final class Promises {
   private final Waivers waivers;
   private final List<NodeView> nodes;
@@ -121,7 +121,8 @@ final class Promises {
   /// created it (§5.4.2).
   void applied(NodeView node, long index) {
     long created = node.log.termAt(index);
-    if (index > appliedIndex && !hasSoleVoter()
+    if (index > appliedIndex
+        && !hasSoleVoter()
         && terms.tailMap(created, true).values().stream()
             .noneMatch(term -> isQuorum(storing(term, index)))) {
       waivers.raise(

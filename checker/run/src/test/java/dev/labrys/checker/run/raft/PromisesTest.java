@@ -1,16 +1,17 @@
 package dev.labrys.checker.run.raft;
 
-import org.junit.jupiter.params.provider.Arguments;
-import java.util.EnumSet;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
 import dev.labrys.sdk.node.Feature;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
+import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class PromisesTest {
   private static final Set<Feature> SIMULATED =
@@ -35,7 +36,8 @@ final class PromisesTest {
         arguments(ELECTED + "1: entry 1 1 7; apply 1 7", "no majority has acknowledged it"),
         arguments(REELECTED + "2: accept 1 2 1 1\n1: apply 1 7", "no majority has acknowledged it"),
         arguments(
-            APPLIED + "1: entry 2 1 8; voters 1 2\n1: apply 2 8", "no majority has acknowledged it"),
+            APPLIED + "1: entry 2 1 8; voters 1 2\n1: apply 2 8",
+            "no majority has acknowledged it"),
         arguments(
             APPLIED + "2: accept 1 1 2 1\n1: entry 2 1 8; apply 2 8\n2: grant-to-log 3 2 1 1",
             "had acknowledged the committed entry 2 (term 1)"),
@@ -45,7 +47,8 @@ final class PromisesTest {
   @ParameterizedTest
   @MethodSource("violations")
   void rejects(String script, String evidence) {
-    assertThatThrownBy(() -> new EventScript(SIMULATED).play(script)).hasMessageContaining(evidence);
+    assertThatThrownBy(() -> new EventScript(SIMULATED).play(script))
+        .hasMessageContaining(evidence);
   }
 
   static Stream<String> legalRuns() {
