@@ -225,8 +225,12 @@ public final class ServerCluster
     return Constraints.polledEvery(pollInterval());
   }
 
-  /// Returns how often to poll the nodes. A status costs a server as much as several requests.
+  /// Returns how often to poll the nodes. A status costs a server as much as several requests, but
+  /// faults that are aimed at a step, such as a node's first as leader, need a recent one.
   private Duration pollInterval() {
+    if (capabilities.has(Capability.OBSERVE_STEPS)) {
+      return MIN_POLL_INTERVAL;
+    }
     return Duration.ofNanos(
         Math.clamp(
             system.electionTimeout().toNanos() / 2,

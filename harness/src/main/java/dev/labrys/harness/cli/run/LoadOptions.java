@@ -39,7 +39,7 @@ final class LoadOptions {
           "Maximum operations per second across all clients, or 0 for no limit. Default: "
               + ExperimentBuilder.DEFAULT_RATE
               + "; for"
-              + " simulated Java servers, "
+              + " simulated servers, "
               + ExperimentBuilder.SIMULATED_SERVER_RATE
               + "; for a running cluster, max-rate from the cluster file.")
   private @Nullable Long rate;
