@@ -223,6 +223,10 @@ public interface Cluster extends Extensible, AutoCloseable {
 
     /// Returns whether a node that promises to answer every request is known to have one pending.
     boolean owesReplies();
+
+    /// Calls `listener` when a request for a node's [Cluster#status] first shows another role or
+    /// term, before that request returns. Nodes that report their own events need not call it.
+    default void onRoleChange(Consumer<NodeId> listener) {}
   }
 
   /// Can stop waiting for a node that is starting.

@@ -77,6 +77,14 @@ final class ClusterMonitor implements AutoCloseable {
     if (cluster instanceof Cluster.Triggers triggers) {
       triggers.onTriggeredCrash(node -> recorder.record(new Entry.TriggerFired(node.name())));
     }
+    if (cluster instanceof Cluster.Stepping steps) {
+      // A plan may kill a leader as soon as it sees one, which is before the next poll.
+      steps.onRoleChange(node -> {
+        if (!isClosed) {
+          observe(node);
+        }
+      });
+    }
     if (cluster instanceof Cluster.Storage storage) {
       storage.onDamage((node, effect) -> recorder.record(new Entry.Damaged(node.name(), effect)));
       storage.onRepair(node -> {

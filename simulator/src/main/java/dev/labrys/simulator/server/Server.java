@@ -5,6 +5,9 @@ import static dev.labrys.simulator.NodeDevices.LOOKAHEAD_NANOS;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.watch.Readiness;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Node;
 import dev.labrys.sdk.node.Output;
@@ -199,6 +202,17 @@ final class Server implements Node, ServerProcess.Listener {
   Input task(Runnable task) {
     tasks.add(task);
     return new Input.Timer(TASK_TIMER);
+  }
+
+  /// Shows the simulator's observers the role and the term of a server that has no such events.
+  void estimate(NodeStatus status) {
+    if (!events.features().contains(Feature.STATE)) {
+      Event.Role role = status.isLeader() ? Event.Role.LEADER : Event.Role.FOLLOWER;
+      emit(
+          new Output.Estimate(
+              new Event.State(
+                  status.term(), Event.State.UNKNOWN_VOTE, role, Event.State.UNKNOWN_COMMIT)));
+    }
   }
 
   /// Returns a new session of the line protocol, which connects on first use.

@@ -23,9 +23,7 @@ import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.UnexpectedExit;
 import dev.labrys.history.record.node.Situation;
-import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
-import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.CrashPoints;
 import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.SimNode;
@@ -80,6 +78,7 @@ public final class ServerCluster
   private final Rejoins rejoins;
   private final List<Member> members;
   private BiConsumer<NodeId, Release> onReleaseChange = (_, _) -> {};
+  private Consumer<NodeId> onRoleChange = _ -> {};
   private Set<NodeId> requestedMembers = Set.of();
 
   public ServerCluster(Simulation simulation, SimCluster hardware, ServerSystem system)
@@ -261,7 +260,7 @@ public final class ServerCluster
 
   @Override
   public Optional<NodeStatus> status(NodeId id, Duration timeout) {
-    return state(id) == NodeState.RUNNING ? member(id).status(timeout) : Optional.empty();
+    return state(id) == NodeState.RUNNING ? member(id).status.get(timeout) : Optional.empty();
   }
 
   @Override
@@ -356,6 +355,11 @@ public final class ServerCluster
   }
 
   @Override
+  public void onRoleChange(Consumer<NodeId> listener) {
+    onRoleChange = listener;
+  }
+
+  @Override
   public boolean owesReplies() {
     return false;
   }
@@ -402,9 +406,7 @@ public final class ServerCluster
     private boolean isJoining;
     private boolean isRetrying;
     private boolean hasLoggedCrash;
-    private Optional<NodeStatus> status = Optional.empty();
-    private Optional<Event.State> estimated = Optional.empty();
-    private long statusExpiryNanos;
+    private StatusCache status = newStatusCache();
 
     Member(SimNode node) {
       this.node = node;
@@ -418,8 +420,7 @@ public final class ServerCluster
       stall = NodeConditions.Stall.NONE;
       expectsExit = rejoins.isAbsent(id());
       hasLoggedCrash = false;
-      statusExpiryNanos = 0;
-      estimated = Optional.empty();
+      status = newStatusCache();
       long life = node.incarnation();
       // The outputs before these events may trigger a crash, and then they never happen.
       Consumer<Runnable> afterStep =
@@ -454,33 +455,21 @@ public final class ServerCluster
       return String.join("\n", server().tail(lines));
     }
 
-    /// Reuses a recent answer, because a plan that waits for a leader asks every few milliseconds.
-    Optional<NodeStatus> status(Duration timeout) {
-      if (fibers.nanos() >= statusExpiryNanos) {
-        Server asked = server();
-        status = program.status(this, timeout).filter(_ -> !asked.stopped.isDone());
-        statusExpiryNanos = fibers.nanos() + pollInterval().toNanos() / 2;
-        if (capabilities.has(Capability.OBSERVE_STEPS)
-            && !asked.events.features().contains(Feature.STATE)) {
-          status.ifPresent(this::estimate);
-        }
-      }
-      return status;
+    private StatusCache newStatusCache() {
+      return new StatusCache(fibers, pollInterval().dividedBy(2), this::ask, this::changeRole);
     }
 
-    /// Shows the simulator's observers the role and the term of a server that has no such events.
-    private void estimate(NodeStatus reported) {
-      Event.State state =
-          new Event.State(
-              reported.term(),
-              Event.State.UNKNOWN_VOTE,
-              reported.isLeader() ? Event.Role.LEADER : Event.Role.FOLLOWER,
-              Event.State.UNKNOWN_COMMIT);
-      if (!estimated.equals(Optional.of(state))) {
-        estimated = Optional.of(state);
-        Server server = server();
-        node.enqueue(server.task(() -> server.emit(new Output.Estimate(state))));
+    private Optional<NodeStatus> ask(Duration timeout) {
+      Server asked = server();
+      return program.status(this, timeout).filter(_ -> !asked.stopped.isDone());
+    }
+
+    private void changeRole(NodeStatus reported) {
+      Server server = server();
+      if (capabilities.has(Capability.OBSERVE_STEPS)) {
+        node.enqueue(server.task(() -> server.estimate(reported)));
       }
+      onRoleChange.accept(id());
     }
 
     private void logCrash(String line) {

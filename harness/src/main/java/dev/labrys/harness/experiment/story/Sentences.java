@@ -92,13 +92,7 @@ final class Sentences {
                           : " in entry " + moment.configs.getLast()));
       case Action.Delivers(Moment.Delivery delivery) -> delivery(delivery);
       case Action.Writes(Moment.Write write) ->
-          "writes to '%s' (%s)"
-              .formatted(
-                  write.file,
-                  write.isSynced()
-                      ? "synced within %d ms"
-                          .formatted(Math.ceilDiv(write.syncedNanos - moment.nanos, 1_000_000))
-                      : "not synced");
+          "writes to '%s' (%s)".formatted(write.file, describeSync(write));
       case Action.Sends(Message message) ->
           "sends %s to %s%s"
               .formatted(
@@ -119,6 +113,12 @@ final class Sentences {
               + times(Collections.frequency(all, action));
       case Action.Change change -> change(change);
     };
+  }
+
+  private String describeSync(Moment.Write write) {
+    return write.isSynced()
+        ? "synced within %d ms".formatted(Math.ceilDiv(write.syncedNanos - moment.nanos, 1_000_000))
+        : "not synced";
   }
 
   private static String times(int count) {

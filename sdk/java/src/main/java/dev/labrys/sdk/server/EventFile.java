@@ -138,6 +138,7 @@ public final class EventFile {
   ///
   /// @param property the name of the promise, such as `Read Index`
   /// @param evidence a format string for one sentence
+  @SuppressWarnings("AnnotateFormatMethod") // The SDK has no dependencies.
   public void require(boolean isKept, String property, String evidence, Object... values) {
     if (!isKept) {
       synchronized (this) {
