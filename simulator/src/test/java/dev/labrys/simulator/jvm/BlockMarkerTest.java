@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.sdk.Bugs;
 import dev.labrys.simulator.jvm.rewrite.BlockMarker;
 import java.io.IOException;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.nio.file.Files;
@@ -45,6 +46,10 @@ final class BlockMarkerTest {
                   .filter(name ->
                       name.startsWith("BlockMarkerTest$Library.sign@BlockMarkerTest.java:")))
           .hasSize(2);
+      assertThat(ClassFile.of().parse(marked).methods())
+          .as("a second transformation needs the targets of jumps")
+          .anyMatch(method ->
+              method.code().orElseThrow().findAttribute(Attributes.stackMapTable()).isPresent());
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.labrys.simulator.jvm.rewrite;
 
+import java.util.Optional;
 import dev.labrys.sdk.internal.RanBlocks;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.attribute.StackMapTableAttribute;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
@@ -42,6 +44,7 @@ public final class BlockMarker implements CodeTransform {
 
   private final String prefix;
   private final Set<Integer> probeLines;
+  private final Optional<StackMapTableAttribute> frames;
   private int line;
   private boolean isNewBlock = true;
 
@@ -49,10 +52,11 @@ public final class BlockMarker implements CodeTransform {
     String name = LAMBDA.matcher(method.methodName().stringValue()).replaceAll("$1");
     this.prefix = "%s.%s@%s:".formatted(type.thisClass().asSymbol().displayName(), name, file);
     this.probeLines = probeLines(method);
+    this.frames = method.code().orElseThrow().findAttribute(Attributes.stackMapTable());
   }
 
-  /// Writes the instrumented classes of a library to a jar. They have no stack maps, so they must
-  /// not be verified. Classes in the unnamed package are left out, because they are the adapter's.
+  /// Writes the instrumented classes of a library to a jar. Their stack maps are not exact, so they
+  /// must not be verified. Classes in the unnamed package are left out, because they are the adapter's.
   public static void mark(List<Path> library, Path jar) throws IOException {
     SortedMap<String, ClassModel> classes = new TreeMap<>();
     for (Path entry : library.reversed()) {
@@ -122,5 +126,11 @@ public final class BlockMarker implements CodeTransform {
       isNewBlock = element instanceof BranchInstruction;
     }
     code.with(element);
+  }
+
+  /// Keeps the frames, from which the [ProgramRewriter]'s parser learns the targets of jumps.
+  @Override
+  public void atEnd(CodeBuilder code) {
+    frames.ifPresent(table -> code.with(StackMapTableAttribute.of(table.entries())));
   }
 }
