@@ -1,6 +1,5 @@
 package dev.labrys.simulator.jvm.rewrite;
 
-import java.util.Optional;
 import dev.labrys.sdk.internal.RanBlocks;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -25,6 +24,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,7 +56,8 @@ public final class BlockMarker implements CodeTransform {
   }
 
   /// Writes the instrumented classes of a library to a jar. Their stack maps are not exact, so they
-  /// must not be verified. Classes in the unnamed package are left out, because they are the adapter's.
+  /// must not be verified. Classes in the unnamed package are left out, because they are the
+  /// adapter's.
   public static void mark(List<Path> library, Path jar) throws IOException {
     SortedMap<String, ClassModel> classes = new TreeMap<>();
     for (Path entry : library.reversed()) {
