@@ -390,9 +390,16 @@ public final class SimulatedRun {
     // After a known crash, liveness is not checked.
     if (endsAtViolation
         && !isKnown(outage, recorder)
+        && !acceptsCauses()
         && recorder.events().all(Entry.Continued.class).isEmpty()) {
       throw new ViolationException(outage.property(), List.of(), outage.evidence());
     }
+  }
+
+  /// Returns whether a violation may yet be accepted for its cause, which only replays can prove.
+  private boolean acceptsCauses() {
+    return experiment.cluster().tested().bugs().stream()
+        .anyMatch(bug -> experiment.huntContext().known().namesCause(bug.name()));
   }
 
   private Run.Phases phases(

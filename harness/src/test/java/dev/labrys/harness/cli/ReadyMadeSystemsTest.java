@@ -14,6 +14,7 @@ import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
 import dev.labrys.nemesis.Plan;
+import dev.labrys.sdk.node.Feature;
 import dev.labrys.simulator.Trace;
 import dev.labrys.simulator.jvm.JvmRuntime;
 import java.io.IOException;
@@ -23,7 +24,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +87,18 @@ final class ReadyMadeSystemsTest {
     List<Trace.Line> first = traceOfValidRun(experiment);
 
     assertThat(traceOfValidRun(experiment)).isEqualTo(first);
+  }
+
+  @Test
+  @Timeout(600)
+  void featuresOfAJavaServerFollowItsSettings() throws IOException {
+    assertThat(featuresOfJraft("report-votes=false")).doesNotContain(Feature.ACKNOWLEDGMENTS);
+    assertThat(featuresOfJraft("report-votes=true")).contains(Feature.ACKNOWLEDGMENTS);
+  }
+
+  private static Set<Feature> featuresOfJraft(String setting) throws IOException {
+    ClusterPlan cluster = new ClusterPlan("jraft", Deployment.SIMULATION, 3, Settings.of(setting));
+    return Samples.DRIVERS.of(cluster).simulated().orElseThrow().features();
   }
 
   /// This is how it runs on a JDK that cannot be patched.

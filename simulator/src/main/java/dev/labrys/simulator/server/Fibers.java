@@ -71,10 +71,12 @@ public final class Fibers implements Timeline, Ticker, AutoCloseable {
     wake.run();
     simulatorTurn.acquireUninterruptibly();
     running = null;
-    if (failure instanceof Error e) {
+    Throwable thrown = failure;
+    failure = null;
+    if (thrown instanceof Error e) {
       throw e;
     }
-    if (failure instanceof RuntimeException e && !isClosed) {
+    if (thrown instanceof RuntimeException e && !isClosed) {
       throw e;
     }
   }

@@ -178,6 +178,7 @@ public final class ServerCluster
     if (action == NodeAction.STOP && member.node.isUp()) {
       member.terminate();
     }
+    member.isRetrying = false;
     hardware.act(action, id);
     if (action != NodeAction.RESUME && !member.node.isUp()) {
       member.halting = new CompletableFuture<>();

@@ -59,9 +59,18 @@ public record KnownFindings(String system, List<KnownFinding> entries) {
   /// Returns the first entry that accepts the violations which a bug on record has caused.
   public Optional<KnownFinding> matchCause(String bug, Circumstances circumstances) {
     return entries.stream()
-        .filter(entry -> List.of(REPORTED, idOfCause(bug)).contains(entry.finding()))
+        .filter(entry -> namesCause(entry, bug))
         .filter(entry -> entry.appliesIn(circumstances))
         .findFirst();
+  }
+
+  /// Returns whether an entry may accept the violations that a bug on record has caused.
+  public boolean namesCause(String bug) {
+    return entries.stream().anyMatch(entry -> namesCause(entry, bug));
+  }
+
+  private boolean namesCause(KnownFinding entry, String bug) {
+    return List.of(REPORTED, idOfCause(bug)).contains(entry.finding());
   }
 
   /// Returns the first entry that describes a violation of a run; empty if the violation is new.

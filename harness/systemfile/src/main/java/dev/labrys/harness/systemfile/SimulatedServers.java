@@ -1,9 +1,11 @@
 package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.Capabilities;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Release;
+import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.VariedSetting;
@@ -73,7 +75,10 @@ record SimulatedServers(
   /// What the runs of all systems share.
   ///
   /// @param commands the parsed commands of Java servers; expanding a class path opens every jar
-  record Shared(Memo<List<Object>, Traits> traits, Memo<List<String>, JavaCommand> commands) {}
+  record Shared(
+      Memo<List<Object>, Traits> traits,
+      Memo<List<Object>, ChildPool> jvms,
+      Memo<List<String>, JavaCommand> commands) {}
 
   /// @param jvms the child processes, if the servers run on the patched JDK
   /// @param gaps the gaps in the model with which the system starts
@@ -218,27 +223,32 @@ record SimulatedServers(
         program.launch(new Placement(first, List.of(first), program, Release.OLDER)).command();
     try {
       JavaCommand command = parse(words);
+      List<Object> key = List.of(system.recipe().file(), command.options(), command.classPath());
+      ChildPool jvms = shared.jvms.get(key, () -> startPool(command));
       return shared.traits.get(
-          List.of(system.recipe().file(), command.options(), command.classPath()),
-          () -> {
-            ChildPool jvms =
-                new ChildPool(
-                        Builds.jvmHost(
-                            launcher
-                                .builds()
-                                .instrument(command, launcher.file(), launcher.settings())),
-                        launcher.builds().mode().addNodeVariables(new HashMap<>()))
-                    .limitedTo(Runtime.getRuntime().availableProcessors());
-            try {
-              return probe(Optional.of(jvms), Optional.empty());
-            } catch (IOException | RuntimeException e) {
-              jvms.close();
-              throw e;
-            }
-          });
+          List.of(key, probedSettings()), () -> probe(Optional.of(jvms), Optional.empty()));
     } catch (IOException | AdapterException | SystemMissingException e) {
       throw new NotSimulatedException(system.name(), e);
     }
+  }
+
+  private ChildPool startPool(JavaCommand command) throws IOException {
+    Builds builds = launcher.builds();
+    return new ChildPool(
+            Builds.jvmHost(builds.instrument(command, launcher.file(), launcher.settings())),
+            builds.mode().addNodeVariables(new HashMap<>()))
+        .limitedTo(Runtime.getRuntime().availableProcessors());
+  }
+
+  /// Returns the settings that may change the features of the nodes. A probe costs half a run, so
+  /// those that differ between the runs of a hunt are left out, and must not change them.
+  private Settings probedSettings() {
+    Set<String> drawn =
+        system.variedSettings(Deployment.SIMULATION, Settings.NONE).stream()
+            .filter(setting -> setting.values().size() > 1)
+            .map(VariedSetting::name)
+            .collect(Collectors.toSet());
+    return chosen.options().without(Fixes.SETTING).filter((name, _) -> !drawn.contains(name));
   }
 
   private Path build() throws IOException {
@@ -310,6 +320,10 @@ record SimulatedServers(
       simulation.run(PROBE_NANOS);
       ServerNodes nodes = (ServerNodes) simulation.processes().orElseThrow();
       found.features.addAll(nodes.declaredFeatures());
+      if (cluster.completesRemovals()) {
+        // A node that rejoins has been emptied, which ends what it has promised.
+        found.features.remove(Feature.ACKNOWLEDGMENTS);
+      }
       found.gaps.addAll(nodes.gaps());
     }
   }

@@ -32,7 +32,7 @@ public final class Workspace implements AutoCloseable {
   private final Builds builds;
   private final Memo<DescribedSimulation.Command, Adapter> adapters = new Memo<>();
   private final SimulatedServers.Shared servers =
-      new SimulatedServers.Shared(new Memo<>(), new Memo<>());
+      new SimulatedServers.Shared(new Memo<>(), new Memo<>(), new Memo<>());
 
   public Workspace() {
     this(new BuildMode.Ordinary());
@@ -186,7 +186,7 @@ public final class Workspace implements AutoCloseable {
   @Override
   public void close() {
     adapters.values().forEach(Adapter::close);
-    servers.traits().values().forEach(traits -> traits.jvms().ifPresent(ChildPool::close));
+    servers.jvms().values().forEach(ChildPool::close);
     builds.close();
   }
 }

@@ -55,12 +55,13 @@ final class FailedRestarts {
     return failure != null && nanos >= failure.fromNanos();
   }
 
-  /// Returns whether an exit has ended a restart, so that one more makes it a failed restart.
+  /// Returns whether an exit has ended a restart, and the node has not served since, so that one
+  /// more makes it a failed restart.
   boolean mayBegin(Timed<Entry.Exited> exited) {
     String node = exited.entry().node();
     return !covers(node, exited.nanos())
         && lastRestart(node, exited.nanos())
-            .filter(cause -> !hasServed(node, restartNanos(cause, node), exited.nanos()))
+            .filter(cause -> !hasServed(node, restartNanos(cause, node), Long.MAX_VALUE))
             .isPresent();
   }
 

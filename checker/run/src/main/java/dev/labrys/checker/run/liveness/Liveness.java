@@ -85,12 +85,9 @@ public final class Liveness {
     Set<Obligation.Kind> served = EnumSet.noneOf(Obligation.Kind.class);
     for (Request request : load) {
       Obligation.Kind.of(request)
-          .ifPresent(kind -> {
-            senders.computeIfAbsent(kind, _ -> new HashSet<>()).add(request.assignedNode());
-            if (kind == Obligation.Kind.WRITE ? request.hasChangedState() : request.isOk()) {
-              served.add(kind);
-            }
-          });
+          .ifPresent(kind ->
+              senders.computeIfAbsent(kind, _ -> new HashSet<>()).add(request.assignedNode()));
+      Obligation.Kind.servedBy(request).ifPresent(served::add);
     }
     // If only one kind of request never succeeds, the system may lack it, and the run is vacuous.
     if (!served.isEmpty()) {

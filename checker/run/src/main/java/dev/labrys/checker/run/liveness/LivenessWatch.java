@@ -29,6 +29,7 @@ public final class LivenessWatch {
   private final Queue<Request> requests = new ConcurrentLinkedQueue<>();
   private final Queue<Timed<?>> entries = new ConcurrentLinkedQueue<>();
   private final Map<Obligation.Kind, Set<String>> senders = new ConcurrentHashMap<>();
+  private final Set<Obligation.Kind> served = ConcurrentHashMap.newKeySet();
   private final Map<String, NodeState> states = new ConcurrentHashMap<>();
   private final AtomicBoolean isHealthStale = new AtomicBoolean(true);
   private Health health;
@@ -48,6 +49,7 @@ public final class LivenessWatch {
             senders
                 .computeIfAbsent(kind, _ -> ConcurrentHashMap.newKeySet())
                 .add(request.assignedNode()));
+    Obligation.Kind.servedBy(request).ifPresent(served::add);
     requests.add(request);
   }
 
@@ -93,6 +95,11 @@ public final class LivenessWatch {
   /// Returns the first violation that the observations prove, without its evidence.
   public Optional<Violation> violation() {
     return violated
+        // Liveness does not judge a kind of request that the system may lack.
+        .filter(debt ->
+            !debt.obligation.isRequest()
+                || served.isEmpty()
+                || served.contains(debt.obligation.kind()))
         .map(debt -> debt.obligation.kind())
         .map(kind -> new Violation(kind.property, kind.violation, List.of(), nowNanos, ""));
   }

@@ -43,6 +43,11 @@ public record Obligation(Kind kind, String node, String key) {
         case LOCAL -> Optional.empty();
       };
     }
+
+    /// Returns the kind of a request that has shown that the system supports it.
+    static Optional<Kind> servedBy(Request request) {
+      return of(request).filter(kind -> kind == WRITE ? request.hasChangedState() : request.isOk());
+    }
   }
 
   static Obligation of(Kind kind) {

@@ -85,6 +85,17 @@ final class FailedRestartsTest {
   }
 
   @Test
+  void exitDuringARestartIsACrashOnceTheNodeHasServed() {
+    restartAfter("n1", STOPS_PROCESS);
+    exits(1, EOF, 2);
+    run.after(1).follower("n1", 1);
+
+    assertThat(Crashes.certain(run.events()))
+        .extracting(Violation::kind)
+        .containsExactly(Violation.Kind.CRASH);
+  }
+
+  @Test
   void quotesTheLastJavaStackTrace() {
     String trace = "java.io.%s: %s\n\tat a.Log.%s(Log.java:1)\n";
     restartAfter("n1", STOPS_PROCESS);

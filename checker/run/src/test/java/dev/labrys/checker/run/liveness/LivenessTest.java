@@ -29,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The bound is five seconds. Each test begins after a second of service.
 final class LivenessTest {
@@ -427,11 +428,39 @@ final class LivenessTest {
   }
 
   private Map<Obligation, Request> retried() {
+    return watch().failing(run.nanos());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anOutageIsCertainOnlyForAKindOfRequestThatHasSucceeded(boolean hasWritten) {
+    run = new RunScript();
+    until(
+        1,
+        () ->
+            request(
+                "write",
+                "n1",
+                0,
+                hasWritten ? Outcome.ok(Value.nil()) : Outcome.failed(),
+                Map.of()));
+    until(
+        9,
+        () -> {
+          request("read", "n1", 0, Outcome.ok(Value.nil()), Map.of());
+          request("write", "n1", 0, Outcome.failed(), Map.of());
+        });
+    run.finish();
+
+    assertThat(watch().violation().isPresent()).isEqualTo(hasWritten);
+  }
+
+  private LivenessWatch watch() {
     LivenessWatch watch = new LivenessWatch(run.events());
     run.events().all().forEach(watch::accept);
     run.recorder().toRecord().history().requests().forEach(watch::accept);
     watch.update(run.nanos());
-    return watch.failing(run.nanos());
+    return watch;
   }
 
   @Test
