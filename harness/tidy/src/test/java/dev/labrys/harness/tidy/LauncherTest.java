@@ -50,6 +50,7 @@ final class LauncherTest {
 
   private static final List<String> TOOLS =
       List.of(
+          "cksum",
           "date",
           "dirname",
           "find",
@@ -323,6 +324,17 @@ final class LauncherTest {
     assertThat(run(Map.of(), "models"))
         .satisfies(third -> assertThat(third.err()).isEmpty())
         .satisfies(third -> assertThat(third.out()).contains("-XX:AOTCache="));
+  }
+
+  @Test
+  void trainsAnotherCacheAfterTheCheckoutHasMoved() throws Exception {
+    jdk("usr/lib/jvm/jdk", "25");
+    run(Map.of(), "models");
+    run(Map.of(), "models");
+
+    checkout = Files.move(checkout, machine.resolve("moved"));
+
+    assertThat(run(Map.of(), "models").err()).contains("optimizing the startup");
   }
 
   @Test
