@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("night-systems")
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
 @Timeout(900)
-final class SimulatedServersTest {
+final class SimulatedBinariesTest {
   private static final String RUN = "run store.yaml --nodes 1 --time 6s --rate 20 --faults ./plan";
 
   @TempDir private Path folder;
@@ -155,6 +155,16 @@ final class SimulatedServersTest {
         folder.resolve("store.yaml"), "refused-calls: [memfd_create]\n", StandardOpenOption.APPEND);
 
     assertThat(simulate(RUN + " --set behavior=refused-call").out()).contains("\nINVALID  ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"error-at-shutdown, 0", "abort-at-shutdown, 1"})
+  void shutdownExcusesAnErrorCodeButNotACrash(String behavior, int exitCode) throws IOException {
+    Files.writeString(folder.resolve("plan"), "1s..2s stop:target=n1\n");
+
+    CommandLineResult result = simulate(RUN + " --set behavior=" + behavior);
+
+    assertThat(result.exitCode()).as("%s", result).isEqualTo(exitCode);
   }
 
   @Test

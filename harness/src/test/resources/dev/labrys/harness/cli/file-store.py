@@ -74,6 +74,10 @@ class Handler(socketserver.StreamRequestHandler):
 # This precedes all requests, because libffi reads /proc when it creates a callback.
 HANDLER = ctypes.CFUNCTYPE(None)(lambda: os._exit(1 + os.path.exists("/proc/self/smaps")))
 ctypes.CDLL(None).signal(signal.SIGSEGV, HANDLER)
+if BEHAVIOR == "abort-at-shutdown":
+    signal.signal(signal.SIGTERM, lambda *_: os.abort())
+if BEHAVIOR == "error-at-shutdown":
+    signal.signal(signal.SIGTERM, lambda *_: os._exit(1))
 if BEHAVIOR == "slow-restart" and os.path.exists("id"):
     time.sleep(3)
 if not os.path.exists("id"):

@@ -1,6 +1,7 @@
 package dev.labrys.history.record;
 
 import java.util.OptionalInt;
+import java.util.Set;
 
 /// An exit of a node that was not requested.
 ///
@@ -17,6 +18,10 @@ public record UnexpectedExit(
   /// The exit code of a process terminated by `SIGKILL`, which the OOM killer also sends.
   public static final int KILLED = 128 + 9;
 
+  /// The exit codes of a graceful stop: success, `SIGTERM`, and the `SIGKILL` that ends a slow
+  /// shutdown.
+  private static final Set<Integer> SHUTDOWN_CODES = Set.of(0, 128 + 15, KILLED);
+
   /// Creates an exit whose incarnation is unknown.
   public UnexpectedExit(OptionalInt code, boolean isMemoryKill, String output) {
     this(code, isMemoryKill, output, 0);
@@ -28,6 +33,11 @@ public record UnexpectedExit(
 
   public UnexpectedExit withOutput(String excerpt) {
     return new UnexpectedExit(code, isMemoryKill, excerpt, start, wasStopping);
+  }
+
+  /// Returns whether a graceful stop may end with this code.
+  public boolean hasCodeOfShutdown() {
+    return SHUTDOWN_CODES.contains(code.orElse(0));
   }
 
   /// Returns whether this exit and `earlier` belong to consecutive incarnations of the same node.

@@ -275,8 +275,8 @@ public final class ServerCluster
   }
 
   @Override
-  public void expectExit(NodeId id) {
-    member(id).expectsExit = true;
+  public void expectShutdown(NodeId id) {
+    member(id).isStopping = true;
   }
 
   @Override
@@ -403,7 +403,7 @@ public final class ServerCluster
     /// A future that is complete from the announcement of a halt until the node is down.
     private CompletableFuture<Boolean> halting = new CompletableFuture<>();
 
-    private boolean expectsExit;
+    private boolean isStopping;
     private boolean isJoining;
     private boolean isRetrying;
     private boolean hasLoggedCrash;
@@ -419,7 +419,7 @@ public final class ServerCluster
         onReleaseChange.accept(id(), release);
       }
       stall = NodeConditions.Stall.NONE;
-      expectsExit = rejoins.isAbsent(id());
+      isStopping = rejoins.isAbsent(id());
       hasLoggedCrash = false;
       status = newStatusCache();
       long life = node.incarnation();
@@ -483,12 +483,14 @@ public final class ServerCluster
     /// Handles an exit of the server. It is not recorded as unexpected after a disk error, because
     /// a server may exit after a failed sync.
     private void exit(int code) {
-      boolean isUnexpected = !expectsExit && !node.hasDiskError();
-      if (isUnexpected) {
-        exits.add(
-            new UnexpectedExit(
-                OptionalInt.of(code), false, tail(Integer.MAX_VALUE), node.incarnation() + 1));
+      String output = tail(Integer.MAX_VALUE);
+      UnexpectedExit exit =
+          new UnexpectedExit(
+              OptionalInt.of(code), false, output, node.incarnation() + 1, isStopping);
+      if (!node.hasDiskError() && !(isStopping && exit.hasCodeOfShutdown())) {
+        exits.add(exit);
       }
+      boolean isUnexpected = !isStopping && !node.hasDiskError();
       // Nobody else repeats a start that was not awaited, to see whether it fails again.
       isRetrying = isUnexpected && !awaitsStarts() && !isRetrying && !server().ready.isDone();
       node.kill();
@@ -518,7 +520,7 @@ public final class ServerCluster
     }
 
     void terminate() {
-      expectsExit = true;
+      isStopping = true;
       node.enqueue(server().task(server().process::terminate));
       node.resume();
       fibers.await(server().stopped, fibers.nanos() + STOP_TIMEOUT.toNanos());

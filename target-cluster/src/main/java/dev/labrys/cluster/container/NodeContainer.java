@@ -434,8 +434,8 @@ final class NodeContainer implements MachineNode {
   }
 
   @Override
-  public void expectExit() {
-    exits.expectExit();
+  public void expectShutdown() {
+    exits.expectShutdown();
   }
 
   @Override

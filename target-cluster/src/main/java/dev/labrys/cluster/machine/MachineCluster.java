@@ -327,8 +327,8 @@ public abstract class MachineCluster<N extends MachineNode>
   }
 
   @Override
-  public void expectExit(NodeId node) {
-    node(node).expectExit();
+  public void expectShutdown(NodeId node) {
+    node(node).expectShutdown();
   }
 
   @Override

@@ -40,8 +40,8 @@ public interface MachineNode {
   /// Returns the node's processes that are visible on this machine, starting with its main process.
   Stream<ProcessHandle> visibleProcesses();
 
-  /// Keeps the next exit from being reported as unexpected.
-  void expectExit();
+  /// Keeps the next exit from being reported as unexpected, unless it shows a failure.
+  void expectShutdown();
 
   /// Waits up to `millis` for the node to exit, and returns whether it has.
   boolean awaitExit(long millis);

@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 public final class Rejoins {
   /// The cluster operations that removing and adding a node require.
   public interface Host extends Cluster {
-    /// Notes that the next exit of a node is not unexpected.
-    void expectExit(NodeId node);
+    /// Notes that a node may shut down. A crash is still reported.
+    void expectShutdown(NodeId node);
 
     /// Deletes the data of a stopped node.
     void emptyData(NodeId node) throws IOException;
@@ -64,7 +64,7 @@ public final class Rejoins {
     }
     for (NodeId node : cluster.nodes()) {
       if (!members.contains(node) && !isAbsent(node)) {
-        cluster.expectExit(node);
+        cluster.expectShutdown(node);
         absent.put(node, Stage.LEAVING);
       }
     }

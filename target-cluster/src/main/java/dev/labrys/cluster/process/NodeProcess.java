@@ -235,8 +235,8 @@ final class NodeProcess implements MachineNode {
   }
 
   @Override
-  public void expectExit() {
-    exits.expectExit();
+  public void expectShutdown() {
+    exits.expectShutdown();
   }
 
   /// Like [#halt], but faster, and without any waiting.

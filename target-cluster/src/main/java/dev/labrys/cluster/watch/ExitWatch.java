@@ -4,16 +4,11 @@ import dev.labrys.history.record.UnexpectedExit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /// Distinguishes unexpected exits of a node from those caused by a [dev.labrys.cluster.NodeAction].
 /// This class is thread-safe.
 public final class ExitWatch {
-  /// The exit codes of a graceful stop: success, `SIGTERM`, and the `SIGKILL` that ends a slow
-  /// shutdown.
-  private static final Set<Integer> SHUTDOWN_CODES = Set.of(0, 128 + 15, UnexpectedExit.KILLED);
-
   private final Supplier<Optional<UnexpectedExit>> exit;
   private final List<UnexpectedExit> unexpected = new ArrayList<>();
 
@@ -43,7 +38,7 @@ public final class ExitWatch {
   }
 
   /// Marks the next exit as expected, unless its code shows a failure. Call this before a graceful
-  /// stop.
+  /// stop or a removal.
   public synchronized void expectShutdown() {
     poll();
     isStopping = true;
@@ -60,7 +55,7 @@ public final class ExitWatch {
   private void poll() {
     UnexpectedExit found = isExitHandled ? null : exit.get().orElse(null);
     if (found != null) {
-      if (!isStopping || !SHUTDOWN_CODES.contains(found.code().orElse(0))) {
+      if (!isStopping || !found.hasCodeOfShutdown()) {
         unexpected.add(
             new UnexpectedExit(
                 found.code(), found.isMemoryKill(), found.output(), incarnation, isStopping));

@@ -460,7 +460,9 @@ public final class Replicas {
   /// Returns whether `node` has exited by itself, which the check of crashes judges.
   private boolean hasExited(String node) {
     return Stream.concat(
-            events.entries(Entry.Exited.class).stream().map(Entry.Exited::node),
+            events.entries(Entry.Exited.class).stream()
+                .filter(exited -> !exited.exit().wasStopping())
+                .map(Entry.Exited::node),
             events.entries(Entry.Panicked.class).stream().map(Entry.Panicked::node))
         .anyMatch(node::equals);
   }
