@@ -9,6 +9,7 @@ import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.history.record.Guarantee;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -161,6 +162,7 @@ public final class Campaign {
       RunResult runResult = executor.perform(experiment, deadline, _ -> true);
       slowestRunNanos.accumulateAndGet(System.nanoTime() - childStart, Math::max);
       Tally result = Tally.of(run.id(), experiment, runResult, executor.triage());
+      worker.allow(Duration.ofNanos(System.nanoTime() - childStart));
       if (!deadline.isOver()) {
         worker.calibrate(run.id(), experiment, result);
       }
@@ -187,9 +189,11 @@ public final class Campaign {
   }
 
   /// Returns whether a worker's run shows nothing for the first time. Otherwise it is repeated in
-  /// the way in which users will replay it.
+  /// the way in which users will replay it. That is not necessary for a proven cause, whose proof
+  /// has repeated the run already.
   private synchronized boolean isFamiliar(Worker.Reply reply) {
-    return reply.tally().findings().stream().map(Finding::key).allMatch(examples::containsKey)
+    return reply.tally().findings().stream()
+            .allMatch(each -> each.labels().cause().isPresent() || examples.containsKey(each.key()))
         && reply.tally().undecided().stream()
             .map(Undecided::key)
             .allMatch(undecidedExamples::containsKey)

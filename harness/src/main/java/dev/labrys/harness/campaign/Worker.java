@@ -37,7 +37,8 @@ public final class Worker implements AutoCloseable {
   private static final int RUNS_PER_RESTART = 300;
 
   private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
 
   private static final List<String> ARGUMENTS =
       List.of(
@@ -58,6 +59,7 @@ public final class Worker implements AutoCloseable {
   private final Consumer<String> warnings;
   private @Nullable LineProcess process;
   private Optional<SimulatedSystem.Loading> loading = Optional.empty();
+  private Duration timeout = MIN_TIMEOUT;
   private int offeredRuns;
   private long completedRuns;
   private int failures;
@@ -85,7 +87,7 @@ public final class Worker implements AutoCloseable {
       if (process == null || !loadingOf(experiment).equals(loading)) {
         return Optional.empty();
       }
-      Reply reply = call(process, run, experiment, TIMEOUT);
+      Reply reply = call(process, run, experiment, timeout);
       completedRuns++;
       return Optional.of(reply);
     } catch (IOException e) {
@@ -97,6 +99,13 @@ public final class Worker implements AutoCloseable {
       }
       return Optional.empty();
     }
+  }
+
+  /// Notes how long the caller has taken for a run. A run that is merely slow, for example because
+  /// its violation is attributed, must not keep ending the worker.
+  void allow(Duration elapsed) {
+    timeout =
+        Duration.ofNanos(Math.clamp(elapsed.toNanos(), timeout.toNanos(), MAX_TIMEOUT.toNanos()));
   }
 
   /// Offers a run that the caller has performed. The worker begins with such a run, and is used
@@ -147,12 +156,12 @@ public final class Worker implements AutoCloseable {
     return system.isPresent() ? system.get().loading() : Optional.empty();
   }
 
-  private Reply call(LineProcess worker, RunId run, Experiment experiment, Duration timeout)
+  private Reply call(LineProcess worker, RunId run, Experiment experiment, Duration limit)
       throws IOException {
     Request request =
         new Request(
             run, ExperimentFile.of(experiment, false), experiment.huntContext(), drivers.builds());
-    return JsonFiles.parse(SOURCE, worker.call(JsonFiles.line(request), timeout), Reply.class);
+    return JsonFiles.parse(SOURCE, worker.call(JsonFiles.line(request), limit), Reply.class);
   }
 
   @Override
