@@ -19,9 +19,11 @@ sealed interface Action {
   /// @param isSeenLate whether it may have won in an earlier step
   record Wins(List<Integer> voters, boolean isSeenLate) implements Action {}
 
-  record Removes(long firstIndex) implements Action {}
+  /// @param isSeenLate whether the log is only sampled, so that it may have changed earlier
+  record Removes(long firstIndex, boolean isSeenLate) implements Action {}
 
-  record Appends(long firstIndex) implements Action {}
+  /// @param isSeenLate see [Removes]
+  record Appends(long firstIndex, boolean isSeenLate) implements Action {}
 
   record Delivers(Moment.Delivery delivery) implements Action {}
 

@@ -2,6 +2,7 @@ package dev.labrys.harness.experiment.story;
 
 import dev.labrys.harness.experiment.story.Action.Change;
 import dev.labrys.sdk.node.Event;
+import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Summary;
 import dev.labrys.simulator.ReplicaState;
@@ -125,10 +126,11 @@ final class Actions {
   private void addLog() {
     long kept = Math.max(before.log().commonPrefix(after.log()), after.log().snapshotIndex());
     addIf(moment.installsSnapshot(), Change.SNAPSHOT_INSTALLED);
+    boolean isSampled = execution.has(Feature.UNORDERED) && !execution.has(Feature.STATE);
     addIf(
         kept < before.log().lastIndex() && !moment.hasConflictingSnapshot(),
-        new Action.Removes(kept + 1));
-    addIf(kept < after.log().lastIndex(), new Action.Appends(kept + 1));
+        new Action.Removes(kept + 1, isSampled));
+    addIf(kept < after.log().lastIndex(), new Action.Appends(kept + 1, isSampled));
   }
 
   private void addMessages() {

@@ -79,10 +79,11 @@ final class Sentences {
                   isSeenLate ? "is by now" : "becomes",
                   after.term(),
                   voters.isEmpty() ? "" : " with votes from " + names(voters));
-      case Action.Removes(long first) ->
-          "removes " + entries(before.log(), first, before.log().lastIndex());
-      case Action.Appends(long first) ->
-          "appends "
+      case Action.Removes(long first, boolean isSeenLate) ->
+          (isSeenLate ? "no longer has " : "removes ")
+              + entries(before.log(), first, before.log().lastIndex());
+      case Action.Appends(long first, boolean isSeenLate) ->
+          (isSeenLate ? "is seen to have " : "appends ")
               + entries(after.log(), first, after.log().lastIndex())
               + (moment.configs.isEmpty()
                   ? ""
