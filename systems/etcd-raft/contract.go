@@ -166,7 +166,7 @@ func (n *node) checkReadState(state raft.ReadState) {
 // checkStatus checks that the library claims no more than it has been told.
 func (n *node) checkStatus(status raft.BasicStatus) {
 	if n.isLeader() && status.Lead != n.env.ID || !n.isLeader() && status.Lead != raft.None && !n.leaders[peerInTerm{status.Lead, n.state.Term}] {
-		n.violate("Soft State", "is a %s in term %d, and takes n%d for the leader without evidence", roles[status.RaftState], n.state.Term, status.Lead)
+		n.violate("Soft State", "is a %s in term %d, and names n%d as the leader, but has no message from it in that term", roles[status.RaftState], n.state.Term, status.Lead)
 	}
 	if status.Applied > n.applied {
 		n.violate("Applied Index", "counts entry %d as applied, but has applied only entry %d", status.Applied, n.applied)

@@ -177,11 +177,15 @@ func (n *node) syncWrite(w write) {
 }
 
 // requireSyncedVote reports a violation if the given vote has not been synced to the stable store.
-// It does nothing unless both LastVoteTerm and LastVoteCand are set, since a fork may use other keys.
+// It does nothing if the store has an unknown key, since a fork may keep its vote there.
 // State events omit the vote because a candidate may request votes before persisting its own.
 func (n *node) requireSyncedVote(candidate, term uint64) {
-	hasKeys := n.values[voteTermKey] != nil && n.values[voteCandidateKey] != nil
-	if hasKeys && !contains(n.syncedVotes, vote{strconv.FormatUint(term, 10), string(address(candidate))}) {
+	for key := range n.values {
+		if key != termKey && key != voteTermKey && key != voteCandidateKey {
+			return
+		}
+	}
+	if !contains(n.syncedVotes, vote{strconv.FormatUint(term, 10), string(address(candidate))}) {
 		n.ReportViolation("Vote Durability", fmt.Sprintf(
 			"n%d voted for n%d in term %d, but has not synced that vote", n.ID, candidate, term))
 	}

@@ -7,7 +7,6 @@ import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
@@ -27,7 +26,6 @@ import dev.labrys.sdk.server.EventFile;
 import dev.labrys.sdk.server.KeyValues;
 import dev.labrys.sdk.server.LineServer;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -332,7 +330,7 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
   }
 
   private void sample(LogManager log) throws IOException {
-    Lock lock = (Lock) field(log, "readLock");
+    Lock lock = (Lock) ObservedNode.get(log, "readLock");
     lock.lock();
     try {
       events.sample(index -> {
@@ -346,22 +344,11 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
 
   /// The library has no public access to uncommitted entries.
   private LogManager log() {
-    return (LogManager) field(node, "logManager");
+    return (LogManager) ObservedNode.get(node, "logManager");
   }
 
   private FSMCaller fsmCaller() {
-    return (FSMCaller) field(node, "fsmCaller");
-  }
-
-  private static Object field(Object owner, String name) {
-    try {
-      Class<?> type = owner instanceof NodeImpl ? NodeImpl.class : owner.getClass();
-      Field field = type.getDeclaredField(name);
-      field.setAccessible(true);
-      return field.get(owner);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(e);
-    }
+    return (FSMCaller) ObservedNode.get(node, "fsmCaller");
   }
 
   /// The leader may still send this buffer to a follower, so its position must not change.

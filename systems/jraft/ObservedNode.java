@@ -37,9 +37,9 @@ final class ObservedNode extends NodeImpl {
     }
     writeLock.lock();
     try {
-      events.recover(field("currTerm").getLong(this), number((PeerId) field("votedId").get(this)));
-      events.recoverLog(storedIndex());
-      field("rpcService").set(this, observe(getRpcService()));
+      events.recover((long) get(this, "currTerm"), number((PeerId) get(this, "votedId")));
+      events.recoverLog(Math.max(storedIndex(), appliedIndex()));
+      field(this, "rpcService").set(this, observe(getRpcService()));
       return true;
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
@@ -53,9 +53,8 @@ final class ObservedNode extends NodeImpl {
     Message response = super.handleRequestVoteRequest(request);
     if (response instanceof RequestVoteResponse vote && vote.getGranted()) {
       PeerId candidate = PeerId.parsePeer(request.getServerId());
-      RaftMetaStorage stored = (RaftMetaStorage) get("metaStorage");
       events.require(
-          candidate.equals(stored.getVotedFor()) || stored.getTerm() > vote.getTerm(),
+          hasStored(vote.getTerm(), candidate),
           "Vote Durability",
           "%s granted a vote to %s in term %d without storing it",
           name(),
@@ -65,6 +64,17 @@ final class ObservedNode extends NodeImpl {
           number(candidate), vote.getTerm(), request.getLastLogIndex(), request.getLastLogTerm());
     }
     return response;
+  }
+
+  private boolean hasStored(long term, PeerId candidate) {
+    RaftMetaStorage stored = (RaftMetaStorage) get(this, "metaStorage");
+    readLock.lock();
+    try {
+      return stored.getTerm() > term
+          || (stored.getTerm() == term && candidate.equals(stored.getVotedFor()));
+    } finally {
+      readLock.unlock();
+    }
   }
 
   @Override
@@ -91,9 +101,13 @@ final class ObservedNode extends NodeImpl {
     if (response instanceof AppendEntriesResponse reply && reply.getSuccess()) {
       long last = request.getPrevLogIndex() + request.getEntriesCount();
       long stored = storedIndex();
+      if (stored < last && last <= appliedIndex()) {
+        // Applied entries are safe on other nodes, so confirming them promises nothing.
+        return response;
+      }
       // The leader of a later term may have removed the entries by now.
       events.require(
-          last <= stored || (long) get("currTerm") > reply.getTerm(),
+          last <= stored || (long) get(this, "currTerm") > reply.getTerm(),
           "Log Durability",
           "%s acknowledged entry %d in term %d, but has stored only the entries up to %d",
           name(),
@@ -109,11 +123,12 @@ final class ObservedNode extends NodeImpl {
     return response;
   }
 
-  /// Returns the last index that is stored or applied. Applied entries are safe on other nodes.
   private long storedIndex() {
-    return Math.max(
-        ((LogStorage) get("logStorage")).getLastLogIndex(),
-        ((FSMCaller) get("fsmCaller")).getLastAppliedIndex());
+    return ((LogStorage) get(this, "logStorage")).getLastLogIndex();
+  }
+
+  private long appliedIndex() {
+    return ((FSMCaller) get(this, "fsmCaller")).getLastAppliedIndex();
   }
 
   private String name() {
@@ -146,16 +161,18 @@ final class ObservedNode extends NodeImpl {
     return all.indexOf(peer) + 1;
   }
 
-  private Object get(String name) {
+  /// Returns a private field of one of the library's objects.
+  static Object get(Object owner, String name) {
     try {
-      return field(name).get(this);
+      return field(owner, name).get(owner);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  private static Field field(String name) throws NoSuchFieldException {
-    Field field = NodeImpl.class.getDeclaredField(name);
+  private static Field field(Object owner, String name) throws NoSuchFieldException {
+    Class<?> type = owner instanceof NodeImpl ? NodeImpl.class : owner.getClass();
+    Field field = type.getDeclaredField(name);
     field.setAccessible(true);
     return field;
   }

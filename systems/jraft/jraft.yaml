@@ -75,7 +75,7 @@ settings:
   # In milliseconds. Unless it is 0, the ports open before the node starts.
   init-delay: 0
   # Whether votes and acknowledgments are reported, through a subclass of the node.
-  report-votes: false
+  report-votes: true
 vary:
   max-election-timeout: [1000]
   snapshot-interval: [1, 3600]
@@ -84,7 +84,6 @@ vary:
   pipeline: [true, true, false]
   barriers: [true, false]
   init-delay: [0, 1, 250]
-  report-votes: [true]
 tolerates: [membership-changes]
 verify:
   - expect: valid

@@ -1,5 +1,6 @@
 import dev.labrys.sdk.node.Event;
 import io.microraft.Ordered;
+import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
 import io.microraft.RaftRole;
@@ -19,6 +20,7 @@ import io.microraft.model.persistence.RaftTermPersistentState;
 import io.microraft.report.RaftGroupMembers;
 import io.microraft.report.RaftNodeReport;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -58,17 +60,15 @@ final class Contract {
 
   private record Members(long index, List<Integer> all, List<Integer> voters) {
     static Members of(RaftGroupMembers group) {
-      return new Members(
-          group.getLogIndex(),
-          Reporter.numbers(group.getMembers()),
-          Reporter.numbers(group.getVotingMembers()));
+      return of(group.getLogIndex(), group.getMembers(), group.getVotingMembers());
     }
 
     static Members of(RaftGroupMembersView view) {
-      return new Members(
-          view.getLogIndex(),
-          Reporter.numbers(view.getMembers()),
-          Reporter.numbers(view.getVotingMembers()));
+      return of(view.getLogIndex(), view.getMembers(), view.getVotingMembers());
+    }
+
+    static Members of(long index, Collection<RaftEndpoint> all, Collection<RaftEndpoint> voters) {
+      return new Members(index, Reporter.numbers(all), Reporter.numbers(voters));
     }
   }
 
@@ -144,10 +144,7 @@ final class Contract {
         if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change) {
           configurations.put(
               entry.getIndex(),
-              new Members(
-                  entry.getIndex(),
-                  Reporter.numbers(change.getMembers()),
-                  Reporter.numbers(change.getVotingMembers())));
+              Members.of(entry.getIndex(), change.getMembers(), change.getVotingMembers()));
         }
       }
       case Journal.Truncation(long index) -> {

@@ -80,7 +80,7 @@ settings:
   # Whether only a ready leader gets writes.
   barriers: true
   # Whether votes and acknowledgments are reported, through a wrapper of the transport.
-  report-votes: false
+  report-votes: true
   file-system: ext4
 vary:
   max-election-timeout: [1000]
@@ -93,7 +93,6 @@ vary:
   snapshot-chunk: [64, 16MB]
   log-commit-index: [true, false]
   barriers: [true, false]
-  report-votes: [true]
   # Ratis never syncs a directory, so with posix, lost files would hide other findings.
   file-system: [ext4]
 verify:

@@ -18,9 +18,9 @@ fail() {
 }
 
 # Arguments: a directory of sources, and options for javac. Setting a source path hides the sources
-# of the release.
+# of the release. The folder of an adapter's bugs has tests with other dependencies.
 compile() {
-  find "$1/" -name '*.java' ! -name module-info.java | sed 's/[\\"]/\\&/g; s/.*/"&"/' >sources
+  find "$1/" -name bugs -prune -o -name '*.java' ! -name module-info.java -print | sed 's/[\\"]/\\&/g; s/.*/"&"/' >sources
   shift
   "$bin/javac" -J-XX:TieredStopAtLevel=1 -g -nowarn -proc:none -XDignore.symbol.file -d classes \
     -sourcepath classes -cp "classes:modules:jars/*:$classpath" "$@" @sources

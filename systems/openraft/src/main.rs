@@ -227,7 +227,10 @@ impl Node {
     async fn write(&self, request: u64, text: String) -> Reply {
         match self.raft.client_write(Command { request, text }).await {
             Ok(response) => {
-                let is_requested = |entry: &Entry| matches!(&entry.payload, EntryPayload::Normal(command) if command.request == request);
+                let is_requested = |entry: &Entry| match &entry.payload {
+                    EntryPayload::Normal(command) => command.request == request,
+                    _ => false,
+                };
                 self.shared.check(|contract| contract.respond(&response, is_requested));
                 Reply::Ok(response.data)
             }

@@ -7,7 +7,7 @@ use raft::prelude::*;
 use raft::{INVALID_ID, LightReady, StateRole};
 
 /// The property that is violated, and the evidence, which follows the name of the node.
-pub type Verdict = Result<(), (&'static str, String)>;
+pub type Checked = Result<(), (&'static str, String)>;
 
 macro_rules! require {
     ($condition:expr, $property:literal, $($evidence:tt)+) => {
@@ -73,7 +73,7 @@ impl Contract {
     }
 
     /// Checks that a `Ready` hands over exactly what has changed since the previous one.
-    pub fn check_ready<S: Storage>(&mut self, raft: &Raft<S>, ready: &Ready) -> Verdict {
+    pub fn check_ready<S: Storage>(&mut self, raft: &Raft<S>, ready: &Ready) -> Checked {
         let before = (self.hard_state.term, self.hard_state.vote);
         self.hard_state = ready.hs().unwrap_or(&self.hard_state).clone();
         self.soft_state = ready.ss().map_or(self.soft_state, |ss| (ss.leader_id, ss.raft_state));
@@ -127,12 +127,12 @@ impl Contract {
     }
 
     /// The next `check_ready` compares the commit index.
-    pub fn check_light_ready<S: Storage>(&mut self, raft: &Raft<S>, light: &LightReady) -> Verdict {
+    pub fn check_light_ready<S: Storage>(&mut self, raft: &Raft<S>, light: &LightReady) -> Checked {
         self.hard_state.commit = light.commit_index().unwrap_or(self.hard_state.commit);
         self.check_committed(raft, light.committed_entries())
     }
 
-    fn check_unsynced_message(&self, m: &Message) -> Verdict {
+    fn check_unsynced_message(&self, m: &Message) -> Checked {
         use MessageType::*;
         let (kind, term) = (m.msg_type, m.term);
         // A pre-vote names a future term.
@@ -159,7 +159,7 @@ impl Contract {
         Ok(())
     }
 
-    fn check_committed<S: Storage>(&self, raft: &Raft<S>, entries: &[Entry]) -> Verdict {
+    fn check_committed<S: Storage>(&self, raft: &Raft<S>, entries: &[Entry]) -> Checked {
         let limit = raft.raft_log.committed.min(self.durable.index);
         for &Entry { index, term, .. } in entries {
             require!(
@@ -172,7 +172,7 @@ impl Contract {
     }
 
     /// Checks a read index, given the commit index when the read arrived, or 0 if that is forgotten.
-    pub fn check_read<S: Storage>(&self, raft: &Raft<S>, read: &ReadState, commit: u64) -> Verdict {
+    pub fn check_read<S: Storage>(&self, raft: &Raft<S>, read: &ReadState, commit: u64) -> Checked {
         let (index, limit) = (read.index, raft.raft_log.committed.max(self.max_read_index));
         require!(
             crate::decode_id(&read.request_ctx).is_some(),
@@ -193,14 +193,14 @@ impl Contract {
     }
 
     /// Checks that the library claims no more than it has been told.
-    pub fn check_status<S: Storage>(&self, raft: &Raft<S>, applied: u64) -> Verdict {
+    pub fn check_status<S: Storage>(&self, raft: &Raft<S>, applied: u64) -> Checked {
         let (leader, term, log) = (raft.leader_id, raft.term, &raft.raft_log);
         let is_leader = raft.state == StateRole::Leader;
         let is_known = leader == INVALID_ID || self.leaders.contains(&(leader, term));
         require!(
             if is_leader { leader == raft.id } else { is_known },
             "Soft State",
-            "takes n{leader} for the leader of term {term} without evidence"
+            "names n{leader} as the leader of term {term}, but has no message from it in that term"
         );
         require!(
             log.applied <= applied,
@@ -238,7 +238,7 @@ impl Contract {
 
 /// Checks that a log that ended at `last` has grown by exactly the proposal, or not at all if that was
 /// dropped. A refused configuration change becomes an empty entry.
-pub fn check_proposal<S: Storage>(raft: &Raft<S>, last: u64, accepted: Option<&Entry>) -> Verdict {
+pub fn check_proposal<S: Storage>(raft: &Raft<S>, last: u64, accepted: Option<&Entry>) -> Checked {
     let (added, expected) = (raft.raft_log.last_index() - last, u64::from(accepted.is_some()));
     require!(
         added == expected,

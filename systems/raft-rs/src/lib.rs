@@ -18,7 +18,7 @@ use protobuf::Message as _;
 use raft::prelude::*;
 use raft::{INVALID_ID, StateRole};
 
-use contract::{Contract, Verdict};
+use contract::{Checked, Contract};
 use ready::Write;
 use report::Reporter;
 use settings::{ELECTION_TICKS, Settings, TICK};
@@ -273,8 +273,8 @@ impl Node {
         self.report(self.contract.check_status(&self.raw.raft, self.raw.store().applied.index));
     }
 
-    fn report(&self, verdict: Verdict) {
-        if let Err((property, evidence)) = verdict {
+    fn report(&self, checked: Checked) {
+        if let Err((property, evidence)) = checked {
             let evidence = &format!("n{} {evidence}", self.env.id);
             self.env.report(Event::Violation { property, evidence });
         }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use protobuf::Message as _;
 use raft::prelude::*;
 
-use crate::contract::Verdict;
+use crate::contract::Checked;
 use crate::{Node, Proposal, STEP_DOWN_TIMER, report};
 
 impl Node {
@@ -133,7 +133,7 @@ fn config_after(before: &ConfState, change: &ConfChangeV2) -> ConfState {
 }
 
 /// Checks that a configuration of the library is the one that its source gives.
-pub fn check_config(actual: &ConfState, expected: &ConfState, source: &str) -> Verdict {
+pub fn check_config(actual: &ConfState, expected: &ConfState, source: &str) -> Checked {
     let [actual, expected] = [actual.clone(), expected.clone()].map(|mut c| {
         for nodes in [&mut c.voters, &mut c.voters_outgoing, &mut c.learners, &mut c.learners_next]
         {

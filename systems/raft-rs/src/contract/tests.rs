@@ -21,17 +21,17 @@ impl Leader {
         Leader { ready: raw.ready(), raft: raw.raft, contract }
     }
 
-    fn check(&mut self) -> Verdict {
+    fn check(&mut self) -> Checked {
         self.contract.check_ready(&self.raft, &self.ready)?;
         self.contract.check_status(&self.raft, 0)
     }
 
-    fn after(&mut self, corrupt: fn(&mut Raft<MemStorage>)) -> Verdict {
+    fn after(&mut self, corrupt: fn(&mut Raft<MemStorage>)) -> Checked {
         corrupt(&mut self.raft);
         self.check()
     }
 
-    fn send(&self, msg_type: MessageType, term: u64) -> Verdict {
+    fn send(&self, msg_type: MessageType, term: u64) -> Checked {
         self.contract.check_unsynced_message(&Message {
             msg_type,
             term,
@@ -40,7 +40,7 @@ impl Leader {
         })
     }
 
-    fn read(&self, index: u64, context_size: usize, commit: u64) -> Verdict {
+    fn read(&self, index: u64, context_size: usize, commit: u64) -> Checked {
         let read = ReadState { index, request_ctx: vec![0; context_size] };
         self.contract.check_read(&self.raft, &read, commit)
     }
@@ -48,7 +48,7 @@ impl Leader {
 
 #[test]
 fn reports_wrong_values() {
-    type Case = (&'static str, fn(&mut Leader) -> Verdict);
+    type Case = (&'static str, fn(&mut Leader) -> Checked);
     let cases: &[Case] = &[
         ("", |n| n.check().and(n.read(0, 8, 0)).and(n.send(MessageType::MsgAppend, 1))),
         ("Hard State", |n| n.after(|raft| raft.vote = 2)),
@@ -89,11 +89,11 @@ fn reports_wrong_values() {
         }),
     ];
     for (number, (property, case)) in cases.iter().enumerate() {
-        let verdict = case(&mut Leader::new());
+        let checked = case(&mut Leader::new());
         assert_eq!(
-            verdict.as_ref().err().map_or("", |error| error.0),
+            checked.as_ref().err().map_or("", |error| error.0),
             *property,
-            "case {number}: {verdict:?}"
+            "case {number}: {checked:?}"
         );
     }
 }

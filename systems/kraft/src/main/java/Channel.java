@@ -21,11 +21,11 @@ import org.apache.kafka.raft.Endpoints;
 import org.apache.kafka.raft.NetworkChannel;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
-/// Requests and responses over the simulator's messages. Like a Kafka server, it has one request
 import org.apache.kafka.raft.RaftUtil;
 import org.apache.kafka.server.common.KRaftVersion;
 
-/// in flight on each connection, and fails it after the request timeout.
+/// Requests and responses over the simulator's messages. Like a Kafka server, it has one request in
+/// flight on each connection, and fails it after the request timeout.
 final class Channel implements NetworkChannel {
   static final ListenerName LISTENER = ListenerName.normalised("CONTROLLER");
   static final int TIMEOUT_MS = 200;

@@ -21,7 +21,6 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.Records;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.raft.Isolation;
-/// KRaft's log, as one file of record batches and one snapshot. The record at offset N is the
 import org.apache.kafka.raft.LogAppendInfo;
 import org.apache.kafka.raft.LogFetchInfo;
 import org.apache.kafka.raft.LogOffsetMetadata;
@@ -31,6 +30,7 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.RawSnapshotReader;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
 
+/// KRaft's log, as one file of record batches and one snapshot. The record at offset N is the
 /// simulator's entry N + 1, so an end offset is also the index of the last entry.
 final class Journal implements RaftLog {
   private static final String LOG_FILE = "log";

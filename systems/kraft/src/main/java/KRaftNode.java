@@ -25,7 +25,6 @@ import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.QuorumState;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftUtil;
-/// Runs a `KafkaRaftClient` in the simulator. KRaft has no linearizable reads, so reads go through
 import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.VoterSet;
 import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
@@ -35,6 +34,7 @@ import org.apache.kafka.snapshot.RecordsSnapshotWriter;
 import org.apache.kafka.snapshot.Snapshots;
 import sun.misc.Unsafe;
 
+/// Runs a `KafkaRaftClient` in the simulator. KRaft has no linearizable reads, so reads go through
 /// the log.
 final class KRaftNode implements Node {
   private final Reporter out = new Reporter();

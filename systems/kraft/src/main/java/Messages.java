@@ -2,13 +2,13 @@ import dev.labrys.sdk.node.Summary;
 import dev.labrys.sdk.node.Summary.Kind;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
-/// Translates KRaft's messages into those of the Raft paper. Followers pull: a Fetch response is
 import org.apache.kafka.common.message.FetchSnapshotResponseData;
 import org.apache.kafka.common.message.VoteRequestData;
 import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 
+/// Translates KRaft's messages into those of the Raft paper. Followers pull: a Fetch response is
 /// the leader's AppendEntries, and the next Fetch request is the acknowledgment.
 final class Messages {
   private Messages() {}

@@ -1,6 +1,5 @@
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Output;
-/// Passes outputs to the simulator. KRaft has no listener for most changes of its state, so the
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,6 +12,7 @@ import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.VoterSet;
 import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 
+/// Passes outputs to the simulator. KRaft has no listener for most changes of its state, so the
 /// state is polled before each output, and the changes are reported first.
 final class Reporter implements Consumer<Output> {
   /// The outputs of the current step.

@@ -367,7 +367,10 @@ final class Logs {
       return;
     }
     Position entry = node.log.at(index);
-    if (entry.term() != LogView.UNKNOWN && message.term() == node.state.term()) {
+    // A crash may undo what the node has confirmed from memory.
+    if (entry.term() != LogView.UNKNOWN
+        && message.term() == node.state.term()
+        && index <= storedIndex(node)) {
       acknowledged(node, leader, message, entry);
     }
     // The entries of a snapshot are committed, so no vote can endanger them.

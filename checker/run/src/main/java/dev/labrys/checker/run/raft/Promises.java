@@ -58,9 +58,7 @@ final class Promises {
     Term term = terms.computeIfAbsent(message.term(), _ -> new Term());
     if (message.kind() == Summary.Kind.VOTE_RESPONSE) {
       term.votes.put(node.number(), receiver.number());
-      if (message.index() > 0) {
-        requireUpToDate(node, receiver, message);
-      }
+      requireUpToDate(node, receiver, message);
     } else if (message.kind() == Summary.Kind.APPEND_RESPONSE) {
       requireElected(receiver, term, message.term());
       if (message.logTerm() == message.term()) {

@@ -41,6 +41,7 @@ final class PromisesTest {
         arguments(
             APPLIED + "2: accept 1 1 2 1\n1: entry 2 1 8; apply 2 8\n2: grant-to-log 3 2 1 1",
             "had acknowledged the committed entry 2 (term 1)"),
+        arguments(APPLIED + "2: grant-to-log 3 2 0 0", "had acknowledged the committed entry 1"),
         arguments(APPLIED + "2: crash\n2: durable 0 0", "restarted without it"));
   }
 

@@ -121,7 +121,7 @@ final class RelaxedInvariantsTest {
 
     DEFAULT.rejects(script.formatted("snapshot 1 1", 0), Invariant.LOG_DURABILITY, "stored only");
     DEFAULT.rejects(script.formatted("entry 1 1 7", 1), Invariant.LOG_DURABILITY, "stored only");
-    DEFAULT.accepts(script.formatted("snapshot 1 1", 1));
+    DEFAULT.accepts(script.formatted("snapshot 1 1", 1) + "\n3: crash\n3: follower 1 0 0");
   }
 
   @Test
