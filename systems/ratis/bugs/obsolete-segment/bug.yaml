@@ -7,3 +7,7 @@ upstream:
   searched: 2026-12-29
   links:
     RATIS-2507: https://github.com/apache/ratis/pull/1439
+symptoms:
+  - {finding: stuck-replica, faults: [snapshot-installed]}
+  - {finding: no-recovery, faults: [snapshot-installed]}
+  - {finding: failed-admin-operation, faults: [snapshot-installed]}
