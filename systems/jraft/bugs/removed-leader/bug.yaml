@@ -6,4 +6,4 @@ upstream:
   status: no-report-found
   searched: 2027-01-04
 symptoms:
-  - {finding: no-recovery, faults: [remove], node: any}
+  - {finding: no-recovery, faults: [remove], within: 1s, node: any}

@@ -103,7 +103,7 @@ public final class Worker implements AutoCloseable {
 
   /// Notes how long the caller has taken for a run. A run that is merely slow, for example because
   /// its violation is attributed, must not keep ending the worker.
-  void allow(Duration elapsed) {
+  void extendTimeout(Duration elapsed) {
     timeout =
         Duration.ofNanos(Math.clamp(elapsed.toNanos(), timeout.toNanos(), MAX_TIMEOUT.toNanos()));
   }

@@ -36,7 +36,7 @@ public record UnexpectedExit(
   }
 
   /// Returns whether a graceful stop may end with this code.
-  public boolean hasCodeOfShutdown() {
+  public boolean hasShutdownCode() {
     return SHUTDOWN_CODES.contains(code.orElse(0));
   }
 

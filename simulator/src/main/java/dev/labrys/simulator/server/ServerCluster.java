@@ -487,7 +487,7 @@ public final class ServerCluster
       UnexpectedExit exit =
           new UnexpectedExit(
               OptionalInt.of(code), false, output, node.incarnation() + 1, isStopping);
-      if (!node.hasDiskError() && !(isStopping && exit.hasCodeOfShutdown())) {
+      if (!node.hasDiskError() && !(isStopping && exit.hasShutdownCode())) {
         exits.add(exit);
       }
       boolean isUnexpected = !isStopping && !node.hasDiskError();

@@ -55,7 +55,7 @@ public final class ExitWatch {
   private void poll() {
     UnexpectedExit found = isExitHandled ? null : exit.get().orElse(null);
     if (found != null) {
-      if (!isStopping || !found.hasCodeOfShutdown()) {
+      if (!isStopping || !found.hasShutdownCode()) {
         unexpected.add(
             new UnexpectedExit(
                 found.code(), found.isMemoryKill(), found.output(), incarnation, isStopping));
