@@ -94,8 +94,7 @@ public final class Invariants implements Observer {
     List<String> checked = new ArrayList<>();
     List<String> unchecked = new ArrayList<>();
     for (Invariant invariant : applicable()) {
-      List<String> missing =
-          invariant.events().stream().filter(event -> !seen.contains(event)).toList();
+      List<String> missing = missingEvents(invariant);
       if (missing.isEmpty()) {
         checked.add(invariant.title());
       } else {
@@ -117,8 +116,14 @@ public final class Invariants implements Observer {
   /// Returns the invariants whose events have all occurred.
   Set<Invariant> checked() {
     Set<Invariant> checked = applicable();
-    checked.removeIf(invariant -> !seen.containsAll(invariant.events()));
+    checked.removeIf(invariant -> !missingEvents(invariant).isEmpty());
     return checked;
+  }
+
+  private List<String> missingEvents(Invariant invariant) {
+    return promises.filter(all -> all.hasChecked(invariant)).isPresent()
+        ? List.of()
+        : invariant.events().stream().filter(event -> !seen.contains(event)).toList();
   }
 
   private Set<Invariant> applicable() {

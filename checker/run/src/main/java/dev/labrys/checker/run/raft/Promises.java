@@ -2,6 +2,7 @@ package dev.labrys.checker.run.raft;
 
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Summary;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ final class Promises {
   /// The entry that each restarted node must recover.
   private final Map<NodeView, Position> required = new HashMap<>();
 
+  private final Set<Invariant> checked = EnumSet.noneOf(Invariant.class);
   private long appliedIndex;
 
   private static final class Term {
@@ -47,6 +49,11 @@ final class Promises {
     configurations.add(initial);
   }
 
+  /// Returns whether the run has had the promises to which an invariant applies.
+  boolean hasChecked(Invariant invariant) {
+    return checked.contains(invariant);
+  }
+
   void proposed(Event.Members members) {
     configurations.add(members);
   }
@@ -58,8 +65,10 @@ final class Promises {
     Term term = terms.computeIfAbsent(message.term(), _ -> new Term());
     if (message.kind() == Summary.Kind.VOTE_RESPONSE) {
       term.votes.put(node.number(), receiver.number());
+      checked.add(Invariant.VOTE_GRANTING);
       requireUpToDate(node, receiver, message);
     } else if (message.kind() == Summary.Kind.APPEND_RESPONSE) {
+      checked.addAll(Set.of(Invariant.ELECTION_SAFETY, Invariant.LOG_DURABILITY));
       requireElected(receiver, term, message.term());
       if (message.logTerm() == message.term()) {
         term.matches.merge(node.number(), message.index(), Math::max);
@@ -119,6 +128,9 @@ final class Promises {
   /// created it (§5.4.2).
   void applied(NodeView node, long index) {
     long created = node.log.termAt(index);
+    if (!hasSoleVoter()) {
+      checked.add(Invariant.COMMITMENT);
+    }
     if (index > appliedIndex
         && !hasSoleVoter()
         && terms.tailMap(created, true).values().stream()

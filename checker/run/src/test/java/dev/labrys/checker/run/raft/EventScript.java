@@ -49,6 +49,10 @@ final class EventScript {
     nodes.forEach(node -> play(node + ": follower 0 0 0"));
   }
 
+  Set<Invariant> checked() {
+    return invariants.checked();
+  }
+
   void play(String script) {
     script.lines().forEach(this::step);
   }

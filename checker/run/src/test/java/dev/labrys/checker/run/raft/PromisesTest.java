@@ -1,5 +1,6 @@
 package dev.labrys.checker.run.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -65,6 +66,17 @@ final class PromisesTest {
   @MethodSource("legalRuns")
   void accepts(String script) {
     assertThatCode(() -> new EventScript(SIMULATED).play(script)).doesNotThrowAnyException();
+  }
+
+  @Test
+  void reportsOnlyTheInvariantsThatItHasChecked() {
+    EventScript script = new EventScript(SIMULATED);
+
+    script.play(ELECTED);
+    assertThat(script.checked()).doesNotContain(Invariant.LOG_DURABILITY, Invariant.COMMITMENT);
+
+    script.play("2: accept 1 1 1 1\n1: entry 1 1 7; apply 1 7");
+    assertThat(script.checked()).contains(Invariant.LOG_DURABILITY, Invariant.COMMITMENT);
   }
 
   @Test
