@@ -180,12 +180,14 @@ func (n *node) syncWrite(w write) {
 // It does nothing if the store has an unknown key, since a fork may keep its vote there.
 // State events omit the vote because a candidate may request votes before persisting its own.
 func (n *node) requireSyncedVote(candidate, term uint64) {
-	for key := range n.values {
-		if key != termKey && key != voteTermKey && key != voteCandidateKey {
-			return
+	// Ranging over the map would draw a random number, and so change the schedule.
+	unknownKeys := len(n.values)
+	for _, key := range []string{termKey, voteTermKey, voteCandidateKey} {
+		if _, exists := n.values[key]; exists {
+			unknownKeys--
 		}
 	}
-	if !contains(n.syncedVotes, vote{strconv.FormatUint(term, 10), string(address(candidate))}) {
+	if unknownKeys == 0 && !contains(n.syncedVotes, vote{strconv.FormatUint(term, 10), string(address(candidate))}) {
 		n.ReportViolation("Vote Durability", fmt.Sprintf(
 			"n%d voted for n%d in term %d, but has not synced that vote", n.ID, candidate, term))
 	}

@@ -19,9 +19,13 @@ sealed interface Action {
   /// @param isSeenLate whether it may have won in an earlier step
   record Wins(List<Integer> voters, boolean isSeenLate) implements Action {}
 
+  /// It removes the end of its log.
+  ///
   /// @param isSeenLate whether the log is only sampled, so that it may have changed earlier
   record Removes(long firstIndex, boolean isSeenLate) implements Action {}
 
+  /// It appends entries.
+  ///
   /// @param isSeenLate see [Removes]
   record Appends(long firstIndex, boolean isSeenLate) implements Action {}
 
