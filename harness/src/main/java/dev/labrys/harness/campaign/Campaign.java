@@ -9,7 +9,6 @@ import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.history.record.Guarantee;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -29,10 +28,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /// reason for having no verdict.
 ///
 /// Simulated runs may take a faster path through a [Worker]. Its result is trusted only if the
-/// campaign has seen the same before, or a known bug is its proven cause. For example, if runs 40
-/// and 55 both show a stale read, run 40 is repeated in the way in which a user would replay it,
-/// and becomes the example of the finding. Run 55 raises the finding's count without being
-/// repeated.
+/// campaign has seen the same before. For example, if runs 40 and 55 both show a stale read, run 40
+/// is repeated in the way in which a user would replay it, and becomes the example of the finding.
+/// Run 55 raises the finding's count without being repeated.
 ///
 /// This class is thread-safe.
 public final class Campaign {
@@ -163,7 +161,6 @@ public final class Campaign {
       RunResult runResult = executor.perform(experiment, deadline, _ -> true);
       slowestRunNanos.accumulateAndGet(System.nanoTime() - childStart, Math::max);
       Tally result = Tally.of(run.id(), experiment, runResult, executor.triage());
-      worker.extendTimeout(Duration.ofNanos(System.nanoTime() - childStart));
       if (!deadline.isOver()) {
         worker.calibrate(run.id(), experiment, result);
       }
@@ -189,11 +186,10 @@ public final class Campaign {
     }
   }
 
-  /// Returns whether a worker's run shows nothing for the first time, apart from known bugs that it
-  /// has proven. Otherwise it is repeated in the way in which users will replay it.
+  /// Returns whether a worker's run shows nothing for the first time. Otherwise it is repeated in
+  /// the way in which users will replay it.
   private synchronized boolean isFamiliar(Worker.Reply reply) {
-    return reply.tally().findings().stream()
-            .allMatch(each -> each.labels().cause().isPresent() || examples.containsKey(each.key()))
+    return reply.tally().findings().stream().map(Finding::key).allMatch(examples::containsKey)
         && reply.tally().undecided().stream()
             .map(Undecided::key)
             .allMatch(undecidedExamples::containsKey)

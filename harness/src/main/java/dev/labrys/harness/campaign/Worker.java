@@ -37,8 +37,7 @@ public final class Worker implements AutoCloseable {
   private static final int RUNS_PER_RESTART = 300;
 
   private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(30);
-  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(10);
-  private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final List<String> ARGUMENTS =
       List.of(
@@ -59,7 +58,6 @@ public final class Worker implements AutoCloseable {
   private final Consumer<String> warnings;
   private @Nullable LineProcess process;
   private Optional<SimulatedSystem.Loading> loading = Optional.empty();
-  private Duration timeout = MIN_TIMEOUT;
   private int offeredRuns;
   private long completedRuns;
   private int failures;
@@ -87,7 +85,7 @@ public final class Worker implements AutoCloseable {
       if (process == null || !loadingOf(experiment).equals(loading)) {
         return Optional.empty();
       }
-      Reply reply = call(process, run, experiment, timeout);
+      Reply reply = call(process, run, experiment, TIMEOUT);
       completedRuns++;
       return Optional.of(reply);
     } catch (IOException e) {
@@ -99,13 +97,6 @@ public final class Worker implements AutoCloseable {
       }
       return Optional.empty();
     }
-  }
-
-  /// Notes how long the caller has taken for a run. A run that is merely slow, for example because
-  /// its violation is attributed, must not keep ending the worker.
-  void extendTimeout(Duration elapsed) {
-    timeout =
-        Duration.ofNanos(Math.clamp(elapsed.toNanos(), timeout.toNanos(), MAX_TIMEOUT.toNanos()));
   }
 
   /// Offers a run that the caller has performed. The worker begins with such a run, and is used
@@ -156,12 +147,12 @@ public final class Worker implements AutoCloseable {
     return system.isPresent() ? system.get().loading() : Optional.empty();
   }
 
-  private Reply call(LineProcess worker, RunId run, Experiment experiment, Duration limit)
+  private Reply call(LineProcess worker, RunId run, Experiment experiment, Duration timeout)
       throws IOException {
     Request request =
         new Request(
             run, ExperimentFile.of(experiment, false), experiment.huntContext(), drivers.builds());
-    return JsonFiles.parse(SOURCE, worker.call(JsonFiles.line(request), limit), Reply.class);
+    return JsonFiles.parse(SOURCE, worker.call(JsonFiles.line(request), timeout), Reply.class);
   }
 
   @Override
