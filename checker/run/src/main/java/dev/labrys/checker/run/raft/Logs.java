@@ -367,10 +367,7 @@ final class Logs {
       return;
     }
     Position entry = node.log.at(index);
-    // A crash may undo what the node has confirmed from memory.
-    if (entry.term() != LogView.UNKNOWN
-        && message.term() == node.state.term()
-        && index <= storedIndex(node)) {
+    if (entry.term() != LogView.UNKNOWN && message.term() == node.state.term()) {
       acknowledged(node, leader, message, entry);
     }
     // The entries of a snapshot are committed, so no vote can endanger them.
@@ -409,6 +406,10 @@ final class Logs {
       // Any removal was for this term's leader, even if the step ends in a later term.
       nodeObligations.committedBeforeRemoval =
           Math.min(nodeObligations.committedBeforeRemoval, committed.lastIndexBy(message.term()));
+    }
+    if (index > storedIndex(node)) {
+      // A crash may undo what the node has confirmed from memory.
+      return;
     }
     nodeObligations.acknowledgedIndex = Math.max(nodeObligations.acknowledgedIndex, index);
     if (message.term() > nodeObligations.acknowledgedInTerm
