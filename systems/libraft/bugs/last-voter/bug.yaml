@@ -10,3 +10,4 @@ upstream:
     "dqlite#689": https://github.com/canonical/dqlite/issues/689
 symptoms:
   - {finding: election-safety, faults: [remove]}
+  - {finding: log-matching, faults: [remove, power-loss]}
