@@ -25,8 +25,10 @@ import jdk.internal.sim.ReflectionHooks;
 
 /// Runs a [Machine] as a node of the simulator.
 final class HostedNode implements Node, Hardware {
-  /// The address in the name of a hidden class, such as that of a lambda.
-  private static final Pattern ADDRESS = Pattern.compile("[/.]0x[0-9a-f]{16}");
+  /// What depends on the JVM's past in the name of a generated class: the address of a lambda, or
+  /// the numbers of a proxy and its module.
+  private static final Pattern VOLATILE_NAME =
+      Pattern.compile("[/.]0x[0-9a-f]{16}|(?<=\\$Proxy|jdk\\.proxy)\\d+");
 
   /// The time within which a block of code is reported only once. A server runs far more code in
   /// each step than a library.
@@ -135,8 +137,8 @@ final class HostedNode implements Node, Hardware {
   @Override
   public void print(String line) {
     if (!line.isBlank()) {
-      outputs.accept(
-          new Output.Print(line.contains("0x0") ? ADDRESS.matcher(line).replaceAll("") : line));
+      boolean mayVary = line.contains("0x0") || line.contains("$Proxy");
+      outputs.accept(new Output.Print(mayVary ? VOLATILE_NAME.matcher(line).replaceAll("") : line));
     }
   }
 
