@@ -49,14 +49,30 @@ final class Contract {
   private RaftNode node;
   private RaftState raft;
 
-  private record HardState(int term, int vote) {}
+  private record HardState(int term, int vote) {
+    @Override
+    public String toString() {
+      return "term %d with %s".formatted(term, vote == 0 ? "no vote" : "a vote for n" + vote);
+    }
+  }
 
-  private record Position(long index, int term, Members members) {}
+  private record Position(long index, int term, Members members) {
+    @Override
+    public String toString() {
+      return "entry %d of term %d with %s".formatted(index, term, members);
+    }
+  }
 
   private record Execution(long index, Object operation, Object result) {}
 
   private record Status(
-      RaftNodeStatus status, RaftRole role, int term, int leader, Members members) {}
+      RaftNodeStatus status, RaftRole role, int term, int leader, Members members) {
+    @Override
+    public String toString() {
+      return "%s %s in term %d, with %s and %s"
+          .formatted(status, role, term, leader == 0 ? "no leader" : "leader n" + leader, members);
+    }
+  }
 
   private record Members(long index, List<Integer> all, List<Integer> voters) {
     static Members of(RaftGroupMembers group) {
@@ -69,6 +85,11 @@ final class Contract {
 
     static Members of(long index, Collection<RaftEndpoint> all, Collection<RaftEndpoint> voters) {
       return new Members(index, Reporter.numbers(all), Reporter.numbers(voters));
+    }
+
+    @Override
+    public String toString() {
+      return "members %s (voters %s) from entry %d".formatted(all, voters, index);
     }
   }
 
@@ -287,7 +308,7 @@ final class Contract {
 
   private void expect(String property, String subject, Object actual, Object expected) {
     if (!Objects.equals(actual, expected)) {
-      fail(property, "has %s as the %s, instead of %s".formatted(actual, subject, expected));
+      fail(property, "has the wrong %s: %s instead of %s".formatted(subject, actual, expected));
     }
   }
 

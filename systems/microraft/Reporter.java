@@ -18,6 +18,7 @@ import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.TriggerLeaderElectionRequest;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
@@ -121,7 +122,11 @@ final class Reporter implements Consumer<Output> {
   }
 
   static List<Integer> numbers(Collection<RaftEndpoint> endpoints) {
-    return endpoints.stream().map(Reporter::number).sorted().toList();
+    // This runs several times in each step, where a stream would be a tenth of the adapter's time.
+    List<Integer> numbers = new ArrayList<>(endpoints.size());
+    endpoints.forEach(endpoint -> numbers.add(number(endpoint)));
+    numbers.sort(null);
+    return numbers;
   }
 
   static Summary summary(RaftMessage message) {
