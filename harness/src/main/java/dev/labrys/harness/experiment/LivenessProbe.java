@@ -163,6 +163,11 @@ final class LivenessProbe {
     return watch.violation();
   }
 
+  /// See [LivenessWatch#awaitsLateRecovery].
+  boolean awaitsLateRecovery() {
+    return watch.awaitsLateRecovery();
+  }
+
   /// Returns whether the cluster has recovered, and enough operations have succeeded for a verdict.
   boolean hasRecovered() {
     if (quietWrites.get() < MIN_QUIET_WRITES

@@ -1,6 +1,5 @@
 package dev.labrys.harness.experiment;
 
-import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.FaultCoverage;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Cluster;
@@ -280,7 +279,7 @@ public final class Run {
     private final LivenessProbe probe;
     private final ClusterMonitor monitor;
     private final AtomicLong completions = new AtomicLong();
-    private Consumer<Violation> onOutage = _ -> {};
+    private Consumer<LivenessProbe> onProbed = _ -> {};
     private volatile boolean isPlanFinished;
     private volatile long quietStartNanos = Plan.NEVER;
 
@@ -318,9 +317,9 @@ public final class Run {
       completions.incrementAndGet();
     }
 
-    /// Passes a violation of liveness to `listener` from the time that it is proven.
-    Phases onOutage(Consumer<Violation> listener) {
-      onOutage = listener;
+    /// Passes the probe of liveness to `listener` after each of its updates.
+    Phases onProbed(Consumer<LivenessProbe> listener) {
+      onProbed = listener;
       return this;
     }
 
@@ -587,7 +586,7 @@ public final class Run {
         clock.advance(STEP_NANOS);
         boolean wasHolding = probe.holdsPlan();
         probe.advance();
-        probe.violation().ifPresent(onOutage);
+        onProbed.accept(probe);
         if (probe.holdsPlan() != wasHolding) {
           progress.step(
               wasHolding

@@ -52,8 +52,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /// A run in the simulator. It ends at the first crash or violated invariant that no fault excuses,
-/// unless it is known and has a [Continuation]. A run of servers also ends when a new outage is
-/// proven, because its audit would take long and report that outage again.
+/// unless it is known and has a [Continuation]. It also ends when a new outage is proven, because
+/// its audit would take long and report that outage again.
 public final class SimulatedRun {
   private final RunContext context;
   private final Experiment experiment;
@@ -358,7 +358,6 @@ public final class SimulatedRun {
         cluster.start();
       }
       phases(simulation, cluster, cluster.fibers(), recorder)
-          .onOutage(outage -> endAtOutage(outage, recorder))
           .run(
               plan, new ProgramConnector(cluster.program(), cluster, experiment, cluster.fibers()));
       cluster
@@ -405,13 +404,19 @@ public final class SimulatedRun {
   private Run.Phases phases(
       Simulation simulation, Cluster cluster, Timeline timeline, RunRecorder recorder) {
     return new Run.Phases(
-        context,
-        cluster,
-        timeline,
-        recorder,
-        nanos -> {
-          context.manual().ifPresent(manual -> manual.awaitTurn(nanos));
-          simulation.run(nanos);
+            context,
+            cluster,
+            timeline,
+            recorder,
+            nanos -> {
+              context.manual().ifPresent(manual -> manual.awaitTurn(nanos));
+              simulation.run(nanos);
+            })
+        .onProbed(probe -> {
+          // The steps of a library are cheap, so it gets the time to recover late.
+          if (system instanceof ServerSystem || !probe.awaitsLateRecovery()) {
+            probe.violation().ifPresent(outage -> endAtOutage(outage, recorder));
+          }
         });
   }
 

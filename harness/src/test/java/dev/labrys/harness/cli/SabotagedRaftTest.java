@@ -128,7 +128,9 @@ final class SabotagedRaftTest {
         "request, command):",
         "if command[0] == 'get' and self.files: return self.unknown(request, 'no')");
 
-    assertThat(run(1, "register", "kill:target=all")).contains("none of the final reads");
+    // The bound is 5 s, and the run ends two bounds after the restart.
+    assertThat(run(1, "register", "kill:target=all"))
+        .contains("no read succeeded", "it had not recovered by the last attempt, at 12.0");
     labrys(1, HUNT);
   }
 

@@ -95,6 +95,7 @@ public final class LivenessWatch {
   /// Returns the first violation that the observations prove, without its evidence.
   public Optional<Violation> violation() {
     return violated
+        .filter(debt -> !debt.obligation.isRequest() || !mayHaveBacklog())
         // Liveness does not judge a kind of request that the system may lack.
         .filter(debt ->
             !debt.obligation.isRequest()
@@ -102,6 +103,12 @@ public final class LivenessWatch {
                 || served.contains(debt.obligation.kind()))
         .map(debt -> debt.obligation.kind())
         .map(kind -> new Violation(kind.property, kind.violation, List.of(), nowNanos, ""));
+  }
+
+  /// Returns whether [UnusableReplies#suggestBacklog] may hold if the run ends now.
+  private boolean mayHaveBacklog() {
+    List<Timed<Entry.SucceededLate>> late = events.all(Entry.SucceededLate.class);
+    return !late.isEmpty() && nowNanos - late.getLast().nanos() < boundNanos / 2;
   }
 
   /// Returns for how long the current window has lasted; 0 if there is none.
