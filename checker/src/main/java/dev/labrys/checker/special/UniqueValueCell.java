@@ -186,7 +186,10 @@ final class UniqueValueCell implements Procedure {
           continue;
         }
         if (observed[i] != INITIAL && writerOf[observed[i]] == NONE) {
-          return contradiction("%s was seen but never written".formatted(describe(observed[i])), i);
+          return contradiction(
+              "%s was seen, but no write of it can have taken effect"
+                  .formatted(describe(observed[i])),
+              i);
         }
         if (written[i] != NONE) {
           if (swapperOf[observed[i]] != NONE) {

@@ -196,7 +196,9 @@ public final class Hints implements AutoCloseable {
         .formatted(
             block.function(),
             block.position(),
-            alike < anywhere ? "On a node in such a state, it" : "It",
+            alike < anywhere
+                ? "On %s, it".formatted(block.context().orElseThrow().describe())
+                : "It",
             alike,
             passes);
   }

@@ -9,6 +9,7 @@ import dev.labrys.simulator.ReplicaState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +36,17 @@ final class Spectrum implements Observer {
   ///
   /// @param isSettled whether it has committed an entry of its term
   /// @param isSuperseded whether a later term has had a leader
-  record Context(Event.Role role, boolean isVoter, boolean isSettled, boolean isSuperseded) {}
+  record Context(Event.Role role, boolean isVoter, boolean isSettled, boolean isSuperseded) {
+    /// Returns a phrase such as `a superseded leader before the first commit of its term`.
+    String describe() {
+      return "a %s%s%s %s the first commit of its term"
+          .formatted(
+              isSuperseded ? "superseded " : "",
+              isVoter ? "" : "non-voting ",
+              role.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+              isSettled ? "after" : "before");
+    }
+  }
 
   /// A block of code, and the state in which it ran.
   ///

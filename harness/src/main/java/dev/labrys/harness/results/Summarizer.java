@@ -127,7 +127,7 @@ public record Summarizer(
           .missing()
           .forEach(subject ->
               notes.add(
-                  "not shown to work: %s in a valid run, but only a few failed"
+                  "not shown to work: %s in a valid run; too few attempts failed to rule out chance"
                       .formatted(subject)));
     }
     if (verdict.passes() && results.origin().kind() != Origin.Kind.TEST) {

@@ -1,6 +1,7 @@
 package dev.labrys.harness.cli.output;
 
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.HistoryFiles;
@@ -112,6 +113,6 @@ public final class TextOutput implements VerdictOutput {
   private String skipped() {
     return histories.skipped() == 0
         ? ""
-        : "; %,d other files skipped".formatted(histories.skipped());
+        : "; %s skipped".formatted(CheckResult.count(histories.skipped(), "other file"));
   }
 }

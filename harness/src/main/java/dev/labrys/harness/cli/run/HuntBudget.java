@@ -36,7 +36,8 @@ final class HuntBudget {
       paramLabel = "TIME",
       converter = DurationArgument.class,
       description =
-          "Total time limit, including shrinking. A run that is cut short counts only if it found a"
+          "Time limit for the runs and for shrinking. Builds, hints and the replays that recognize"
+              + " known bugs may exceed it. A run that is cut short counts only if it found a"
               + " violation. Default: none with --runs; otherwise "
               + RunBudget.SIMULATED_MINUTES
               + "m in simulation, and "

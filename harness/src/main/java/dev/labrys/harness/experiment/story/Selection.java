@@ -37,6 +37,7 @@ final class Selection {
   private static final int MAX_FAILED_OPERATIONS = 100;
   private static final int MAX_COMPLAINTS = 3;
   private static final int MAX_OTHER_FAULTS = 2;
+  private static final int MAX_REPETITIONS = 2;
   private static final Comparator<Line> CLOSEST_FIRST =
       Comparator.comparingInt(Line::rank).thenComparingLong(line -> -line.nanos());
 
@@ -321,17 +322,26 @@ final class Selection {
     }
     boolean isOnlyFault =
         facts.events().faults().stream().filter(fault -> fault.overlaps(0, end)).count() == 1;
-    for (Fact.FaultChange change : facts.faults().changes(end, execution.newNodes)) {
+    List<Fact.FaultChange> changes = facts.faults().changes(end, execution.newNodes);
+    for (Fact.FaultChange change : changes) {
       if (!isRedundant(change)) {
-        lines.add(
-            new Line(
-                isOnlyFault ? Line.ESSENTIAL : rank(change.recorded(), core, from),
-                change.nanos(),
-                0,
-                Story.Kind.FAULT,
-                change));
+        int rank = isOnlyFault ? Line.ESSENTIAL : rank(change.recorded(), core, from);
+        // Without steps, nothing shows which fault matters, so one kind must not hide the others.
+        if (rank == Line.BACKGROUND && !facts.hasSteps() && isRepeatedLater(change, changes)) {
+          rank = Line.REMOTE;
+        }
+        lines.add(new Line(rank, change.nanos(), 0, Story.Kind.FAULT, change));
       }
     }
+  }
+
+  private static boolean isRepeatedLater(Fact.FaultChange change, List<Fact.FaultChange> all) {
+    return all.stream()
+            .filter(other -> !other.isHealing() && other.fault().kind() == change.fault().kind())
+            .filter(other -> other.recorded().startNanos() > change.recorded().startNanos())
+            .limit(MAX_REPETITIONS)
+            .count()
+        == MAX_REPETITIONS;
   }
 
   /// Returns whether other lines tell the same. The beginning of a fault also gives its end.
