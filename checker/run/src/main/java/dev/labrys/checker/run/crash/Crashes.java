@@ -326,6 +326,8 @@ public final class Crashes {
       return line;
     }
     int head = trace.isPresent() || CrashPatterns.isCrash(output) ? MAX_LINE_LENGTH * 2 / 3 : 0;
-    return line.substring(0, head) + "..." + line.substring(line.length() - MAX_LINE_LENGTH + head);
+    String start = line.substring(0, head).replaceFirst("(?<= )\\S+$", "");
+    String end = line.substring(line.length() - MAX_LINE_LENGTH + head);
+    return start + "..." + end.replaceFirst("^\\S+(?= )", "");
   }
 }
