@@ -16,7 +16,6 @@ import dev.labrys.checker.wgl.SearchSpace;
 import dev.labrys.checker.wgl.Transitions;
 import dev.labrys.checker.wgl.WglSearch;
 import dev.labrys.history.Operation;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the counterexample for a partition that is not linearizable: the first operation that
@@ -38,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <S> the state of the model
 final class Explainer<S> {
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final long ATTEMPT_STEPS = 200_000;
   private static final long ATTEMPT_BATCH = 1_000;
   private static final int NONE = -1;
@@ -60,13 +57,7 @@ final class Explainer<S> {
 
   Explainer(PartitionChecker<S> checker, Limits limits) {
     this.checker = checker;
-    this.limits = withNewDeadline(limits);
-  }
-
-  /// Returns limits whose deadline is [#TIMEOUT] from now.
-  private static Limits withNewDeadline(Limits limits) {
-    return new Limits(
-        System.nanoTime() + TIMEOUT.toNanos(), limits.memoryBytes(), new AtomicBoolean());
+    this.limits = limits.forExplanation();
   }
 
   /// Returns a counterexample for `partition`, or empty if the contradiction found by a search
@@ -90,7 +81,7 @@ final class Explainer<S> {
     Minimizer.Minimal found = hinted != null ? hinted : minimizer.minimize(prefix, hint(prefix));
     Partition minimal = found.partition();
     boolean isFromSearch = decision.configurations() > 0;
-    if (isFromSearch && !checker.confirms(minimal, withNewDeadline(limits))) {
+    if (isFromSearch && !checker.confirms(minimal, limits.forExplanation())) {
       return Optional.empty();
     }
     List<Attempt> attempts = attempts(prefix.size() <= MAX_ATTEMPT ? prefix : minimal);

@@ -8,14 +8,12 @@ import dev.labrys.checker.model.Model;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Decides whether a history is linearizable with respect to a model: whether each operation can be
 /// assigned a point between its invocation and its return at which it took effect atomically.
@@ -87,21 +85,12 @@ public final class LinearizabilityChecker implements Checker {
     IdentityHashMap<Operation, String> reasons = new IdentityHashMap<>();
     List<Partition> partitions = partitions(history, reasons);
     int threads = Math.max(1, Math.min(budget.threads(), partitions.size()));
-    Limits limits =
-        new Limits(
-            start + clamp(budget.timeout()),
-            Math.max(1, budget.memoryBytes() / threads),
-            new AtomicBoolean());
+    Limits limits = Limits.within(budget.timeout(), Math.max(1, budget.memoryBytes() / threads));
     PartitionedCheck<S> check =
         new PartitionedCheck<>(
             new PartitionChecker<>(typedModel, algorithm, reasons), partitions, limits);
     check.run(threads, start, history.size());
     return check;
-  }
-
-  private static long clamp(Duration timeout) {
-    Duration max = Duration.ofDays(365);
-    return (timeout.compareTo(max) < 0 ? timeout : max).toNanos();
   }
 
   private void requireKnownFunctions(History history) {

@@ -60,7 +60,10 @@ final class FuzzTest {
     Property.forAll(
         1500,
         (random, size) -> {
-          byte[] text = Texts.write(journal(random, format, size % 20), format);
+          byte[] text =
+              format == HistoryFormat.ELLE_JSON
+                  ? Texts.bytes(ElleTest.ARRAY)
+                  : Texts.write(journal(random, format, size % 20), format);
           for (int i = random.nextInt(4); i >= 0; i--) {
             text = mutated(random, text);
           }

@@ -1,5 +1,6 @@
 package dev.labrys.checker.internal;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The conditions under which a check must stop: its deadline, or cancellation because another
@@ -11,6 +12,20 @@ public record Limits(long deadlineNanos, long memoryBytes, AtomicBoolean isCance
   /// The number of cheap steps between deadline checks. Smaller partitions are decided even after
   /// the deadline, because that takes negligible time.
   public static final int STRIDE = 1 << 12;
+
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
+  private static final Duration EXPLANATION_TIMEOUT = Duration.ofSeconds(2);
+
+  /// Returns the limits of a check that begins now.
+  public static Limits within(Duration timeout, long memoryBytes) {
+    long nanos = (timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT).toNanos();
+    return new Limits(System.nanoTime() + nanos, memoryBytes, new AtomicBoolean());
+  }
+
+  /// Returns new limits for explaining a violation, which is proven already.
+  public Limits forExplanation() {
+    return within(EXPLANATION_TIMEOUT, memoryBytes);
+  }
 
   public boolean isReached() {
     return isCancelled.get()

@@ -1,7 +1,9 @@
 package dev.labrys.checker.result;
 
+import dev.labrys.checker.LevelVerdict;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.isolation.Witness;
 import dev.labrys.history.Operation;
 import java.util.HashSet;
 import java.util.List;
@@ -138,6 +140,42 @@ public sealed interface CheckResult {
     @Override
     public long nanos() {
       return checkedHistory.verdict().effort().nanos();
+    }
+  }
+
+  /// The verdict on a level other than linearizability.
+  record Leveled(String checker, LevelVerdict verdict, Optional<Violation> violation)
+      implements CheckResult {
+    public Leveled {
+      if (violation.isPresent() != verdict.witness().isPresent()) {
+        throw new IllegalArgumentException(
+            "the verdict is %s, but the violation is %s".formatted(verdict.status(), violation));
+      }
+    }
+
+    @Override
+    public Status status() {
+      return verdict.status();
+    }
+
+    @Override
+    public String reason() {
+      return violation.map(Violation::describe).orElseGet(verdict::reason);
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return verdict.witness().map(Witness::operations).orElse(List.of());
+    }
+
+    @Override
+    public Optional<Rule> rule() {
+      return verdict.witness().map(witness -> Rule.of(witness.name(), verdict.required().rule()));
+    }
+
+    @Override
+    public long nanos() {
+      return verdict.nanos();
     }
   }
 

@@ -19,6 +19,7 @@ final class EdnReader {
 
   private final TextInput in;
   private final TextPool pool = new TextPool();
+  private final ValueStack stack = new ValueStack();
   private final StringBuilder unescaped = new StringBuilder();
   private long eventStart;
   private int depth;
@@ -116,13 +117,13 @@ final class EdnReader {
   private List<Value> items(char close) throws IOException {
     enter();
     in.skip();
-    List<Value> items = new ArrayList<>();
+    int from = stack.size();
     while (skipToToken() != close) {
-      items.add(value());
+      stack.push(value());
     }
     in.skip();
     depth--;
-    return items;
+    return stack.popFrom(from);
   }
 
   private Map<Value, Value> entries() throws IOException {

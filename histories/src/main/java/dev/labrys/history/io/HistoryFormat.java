@@ -15,6 +15,9 @@ public enum HistoryFormat {
   /// Jepsen's format: operation maps in EDN, one per line or all in one vector.
   EDN("edn", ".edn"),
 
+  /// Jepsen's operations in JSON, as elle-cli reads them: in one array, or one per line. This
+  /// format can't be written.
+  ELLE_JSON("elle-json", ".json"),
   /// The logs of Jepsen's etcd test that come with Porcupine: `INFO jepsen.util - 3 :invoke :read
   /// nil`.
   ETCD_LOG("etcd-log", ".log"),
@@ -24,6 +27,9 @@ public enum HistoryFormat {
 
   static final String GZIPPED = ".gz";
   private static final Pattern JSON_START = Pattern.compile("\\{\\s*+\".*", Pattern.DOTALL);
+  private static final Pattern ELLE_START =
+      Pattern.compile(
+          "(\\[\\s*+\\{\\s*+\"|\\{\\s*+\"(index|time|process|type|f|value)\").*", Pattern.DOTALL);
   private static final Pattern KV_LINE =
       Pattern.compile(
           "\\{:process \\d++, :type :\\w++, :f :\\w++, :key [^\\n]*+.*", Pattern.DOTALL);
@@ -42,14 +48,14 @@ public enum HistoryFormat {
     return title;
   }
 
-  /// Returns the format implied by a file name's extension, ignoring a `.gz` suffix.
+  /// Returns the writable format implied by a file name's extension, ignoring a `.gz` suffix.
   public static Optional<HistoryFormat> ofName(String fileName) {
     String name = fileName.toLowerCase(Locale.ROOT);
     if (name.endsWith(GZIPPED)) {
       name = name.substring(0, name.length() - GZIPPED.length());
     }
     for (HistoryFormat format : values()) {
-      if (name.endsWith(format.suffix)) {
+      if (name.endsWith(format.suffix) && format != ELLE_JSON) {
         return Optional.of(format);
       }
     }
@@ -61,6 +67,9 @@ public enum HistoryFormat {
     String text = new String(start, StandardCharsets.ISO_8859_1).stripLeading();
     if (text.isEmpty()) {
       return Optional.empty();
+    }
+    if (ELLE_START.matcher(text).matches()) {
+      return Optional.of(ELLE_JSON);
     }
     return switch (text.charAt(0)) {
       case '{' -> Optional.of(ofMap(text));
@@ -80,7 +89,8 @@ public enum HistoryFormat {
   EventSource parser(InputStream in, String source, Tail tail) throws IOException {
     return switch (this) {
       case JSONL -> new JsonlParser(in, source, tail);
-      case EDN, KV_LOG -> new EdnParser(in, source);
+      case EDN, KV_LOG -> new JepsenParser(new EdnNotation(in, source), source);
+      case ELLE_JSON -> new JepsenParser(new JsonNotation(in, source), source);
       case ETCD_LOG -> new EtcdLogParser(in, source);
     };
   }
@@ -91,6 +101,8 @@ public enum HistoryFormat {
       case EDN -> new EdnEncoder(EdnEncoder.Style.JEPSEN);
       case KV_LOG -> new EdnEncoder(EdnEncoder.Style.KEY_VALUE);
       case ETCD_LOG -> new EtcdLogEncoder();
+      case ELLE_JSON ->
+          throw new IllegalArgumentException("elle-json can only be read; Elle also reads edn");
     };
   }
 }

@@ -3,6 +3,8 @@ package dev.labrys.history.io;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
 import dev.labrys.history.HistoryBuilder;
+import dev.labrys.history.Operation;
+import dev.labrys.history.OperationPairer;
 import dev.labrys.history.Value;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -12,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
@@ -109,7 +113,7 @@ public final class HistoryReader implements AutoCloseable {
         1,
         1,
         (start.length == 0 ? "is empty; " : "")
-            + "expected a history in jsonl, Jepsen's EDN, an etcd log or a kv log");
+            + "expected a history in jsonl, Jepsen's EDN or JSON, an etcd log or a kv log");
   }
 
   private static InputStream decompress(InputStream in) throws IOException {
@@ -187,6 +191,19 @@ public final class HistoryReader implements AutoCloseable {
       builder.add(event, line());
     }
     return builder.build();
+  }
+
+  /// Passes the remaining operations to `consumer` in the order in which they end, and returns the
+  /// annotations.
+  ///
+  /// @throws IllFormedHistoryException if the events contradict each other
+  public List<Event> readEach(Consumer<Operation> consumer) throws IOException {
+    OperationPairer pairer = new OperationPairer(source, consumer);
+    while (advance()) {
+      pairer.add(event, line());
+    }
+    pairer.pending().forEach(consumer);
+    return pairer.annotations();
   }
 
   @Override

@@ -18,6 +18,7 @@ import java.util.function.Function;
 final class JsonValues {
   private final String source;
   private final TextPool pool = new TextPool();
+  private final ValueStack stack = new ValueStack();
 
   JsonValues(String source) {
     this.source = source;
@@ -28,17 +29,12 @@ final class JsonValues {
     return value(parser, 0);
   }
 
-  /// Like [#value], but interns strings.
-  Value pooled(JsonParser parser) throws IOException {
-    return parser.currentToken() == JsonToken.VALUE_STRING ? text(parser) : value(parser, 0);
-  }
-
   /// Reads the current token as a string.
   Value.Text text(JsonParser parser) throws IOException {
     if (parser.currentToken() != JsonToken.VALUE_STRING) {
       throw malformed(parser, "expected a string");
     }
-    return pool.of(parser.getText());
+    return pool.of(parser.getTextCharacters(), parser.getTextOffset(), parser.getTextLength());
   }
 
   /// Reads the current token as an integer.
@@ -60,7 +56,7 @@ final class JsonValues {
       case VALUE_FALSE -> Value.of(false);
       case VALUE_NUMBER_INT -> integer(parser);
       case VALUE_NUMBER_FLOAT -> real(parser);
-      case VALUE_STRING -> Value.of(parser.getText());
+      case VALUE_STRING -> text(parser);
       case START_ARRAY -> new Value.Sequence(items(parser, depth));
       case START_OBJECT -> object(parser, depth);
       case END_ARRAY, END_OBJECT, FIELD_NAME, NOT_AVAILABLE, VALUE_EMBEDDED_OBJECT ->
@@ -86,11 +82,11 @@ final class JsonValues {
     if (parser.currentToken() != JsonToken.START_ARRAY) {
       throw malformed(parser, "expected an array");
     }
-    List<Value> items = new ArrayList<>();
-    while (parser.nextToken() != JsonToken.END_ARRAY) {
-      items.add(value(parser, depth + 1));
+    int from = stack.size();
+    for (JsonToken token; (token = parser.nextToken()) != JsonToken.END_ARRAY; ) {
+      stack.push(token == JsonToken.VALUE_NUMBER_INT ? integer(parser) : value(parser, depth + 1));
     }
-    return items;
+    return stack.popFrom(from);
   }
 
   private Value object(JsonParser parser, int depth) throws IOException {

@@ -88,7 +88,7 @@ final class JsonlFields {
       case "f" -> function = text(FUNCTION, name);
       case "key" -> {
         markPresent(KEY, name);
-        key = values.pooled(parser);
+        key = values.value(parser);
       }
       case "value" -> {
         markPresent(VALUE, name);

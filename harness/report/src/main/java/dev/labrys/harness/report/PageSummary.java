@@ -2,6 +2,7 @@ package dev.labrys.harness.report;
 
 import static dev.labrys.harness.report.Html.fact;
 
+import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.Operation;
@@ -17,7 +18,7 @@ record PageSummary(CheckedHistory checkedHistory, Excerpt excerpt) {
   String header() {
     return switch (checkedHistory.verdict()) {
       case Verdict.Valid valid ->
-          head("✓", "Valid", "The history is linearizable.")
+          head("The history is linearizable.")
               + facts(
                   valid.effort(),
                   procedures(
@@ -31,11 +32,11 @@ record PageSummary(CheckedHistory checkedHistory, Excerpt excerpt) {
             counterexample.key().isNil()
                 ? ""
                 : fact("Key", "<code>" + escape(counterexample.key().toString()) + "</code>");
-        yield head("✗", "Invalid", counterexample.reason())
+        yield head(counterexample.reason())
             + facts(invalid.effort(), key + procedures(List.of(counterexample.procedure())));
       }
       case Verdict.Undecided undecided ->
-          head("?", "Inconclusive", undecided.reason())
+          head(undecided.reason())
               + "<p class=\"next\">Progress: "
               + Html.escape(VerdictText.describeProgress(undecided))
               + ". Next: "
@@ -45,17 +46,22 @@ record PageSummary(CheckedHistory checkedHistory, Excerpt excerpt) {
     };
   }
 
-  private String head(String mark, String word, String sentence) {
+  private String head(String sentence) {
+    return head(
+        checkedHistory.source(), checkedHistory.checker(), checkedHistory.status(), sentence);
+  }
+
+  static String head(String source, String checker, Status status, String sentence) {
     return """
     <p class="origin"><span class="brand">Labrys</span> <b>%s</b> <span>%s</span></p>
     <h1><span class="mark" aria-hidden="true">%s</span> %s</h1>
     <p class="reason">%s</p>
     """
         .formatted(
-            escape(checkedHistory.source()),
-            escape(checkedHistory.checker()),
-            mark,
-            word,
+            escape(source),
+            escape(checker),
+            status == Status.VALID ? "✓" : status == Status.INVALID ? "✗" : "?",
+            status.word().substring(0, 1).toUpperCase(Locale.ROOT) + status.word().substring(1),
             Html.escape(DisplayText.sentence(sentence, REASON_LIMIT)));
   }
 

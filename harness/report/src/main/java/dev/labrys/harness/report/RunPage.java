@@ -3,6 +3,7 @@ package dev.labrys.harness.report;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.CheckedHistory;
+import dev.labrys.history.FaultInterval;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Comparator;
@@ -22,7 +23,7 @@ public final class RunPage {
   private static final HtmlFile FILE =
       new HtmlFile(
           "run.html",
-          List.of("page.css", "run.css", "log.css", "story-view.css"),
+          List.of("page.css", "run.css", "log.css", "story-view.css", "witness.css"),
           Stream.of(
                   VerdictPage.TIMELINE,
                   StoryData.SCRIPTS,
@@ -58,6 +59,7 @@ public final class RunPage {
     slots.put("header", summary.header());
     slots.put(
         "story", report.stories().isEmpty() ? "" : summary.story(report.stories().getFirst()));
+    slots.put("levels", levels(report));
     slots.put("checks", tables.checkResults());
     slots.put("availability", tables.availability());
     slots.put("faults", tables.faults());
@@ -66,6 +68,17 @@ public final class RunPage {
     slots.put("run", HtmlFile.data("run", json -> RunData.write(json, report)));
     timeline(report, slots);
     FILE.write(slots, out);
+  }
+
+  private static String levels(RunReport report) {
+    List<FaultInterval> faults = FaultInterval.of(report.history());
+    return report.checkResults().stream()
+        .map(result ->
+            result instanceof CheckResult.Leveled leveled
+                ? LevelReport.cards(
+                    leveled.verdict(), leveled.verdict().witness().stream().toList(), faults)
+                : "")
+        .collect(Collectors.joining());
   }
 
   private static void timeline(RunReport report, Map<String, String> slots) throws IOException {

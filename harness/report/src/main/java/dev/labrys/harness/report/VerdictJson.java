@@ -2,7 +2,10 @@ package dev.labrys.harness.report;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.labrys.checker.LevelVerdict;
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.isolation.Finding;
+import dev.labrys.checker.isolation.Witness;
 import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
@@ -11,9 +14,11 @@ import dev.labrys.history.io.ValueJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 
 /// Writes a check result as a JSON object, in the schema of `docs/reference/verdict-schema.md`.
 ///
@@ -50,6 +55,70 @@ public final class VerdictJson {
       throw new UncheckedIOException(e);
     }
     return bytes.toString(StandardCharsets.UTF_8);
+  }
+
+  /// Returns the object for a verdict on levels.
+  public static String render(LevelReport report) {
+    StringWriter text = new StringWriter();
+    try (JsonGenerator json = FACTORY.createGenerator(text)) {
+      new VerdictJson(json).levels(report.source(), report.verdict());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString();
+  }
+
+  private void levels(String source, LevelVerdict verdict) throws IOException {
+    json.writeStartObject();
+    json.writeNumberField("labrys-verdict", VERSION);
+    json.writeStringField("source", source);
+    json.writeStringField("checker", verdict.required().toString());
+    json.writeStringField("verdict", verdict.status().name().toLowerCase(Locale.ROOT));
+    effort(new Verdict.Effort(verdict.operations(), 1, 0, verdict.nanos()));
+    arrays.objects(
+        "levels",
+        verdict.findings().entrySet(),
+        each -> {
+          json.writeStringField("level", each.getKey().toString());
+          finding(each.getValue());
+        });
+    if (verdict.finding() instanceof Finding.Holds(List<Integer> certificate)) {
+      arrays.numbers("certificate", certificate, Integer::longValue);
+    }
+    json.writeEndObject();
+  }
+
+  private void finding(Finding finding) throws IOException {
+    switch (finding) {
+      case Finding.Holds holds -> json.writeStringField("result", "holds");
+      case Finding.Violated(Witness witness) -> {
+        json.writeStringField("result", "violated");
+        json.writeStringField("anomaly", witness.name());
+        arrays.objects("cases", witness.cases(), this::witnessCase);
+        arrays.objects("operations", witness.operations(), this::operation);
+      }
+      case Finding.Unknown(String reason) -> {
+        json.writeStringField("result", "unknown");
+        json.writeStringField("reason", reason);
+      }
+      case Finding.Inapplicable(String reason) -> {
+        json.writeStringField("result", "inapplicable");
+        json.writeStringField("reason", reason);
+      }
+    }
+  }
+
+  private void witnessCase(Witness.Case each) throws IOException {
+    arrays.values("assumptions", each.assumptions(), json::writeString);
+    arrays.objects(
+        "edges",
+        each.edges(),
+        edge -> {
+          json.writeNumberField("from", edge.from());
+          json.writeNumberField("to", edge.to());
+          json.writeStringField("type", edge.dependency().toString());
+          json.writeStringField("reason", edge.reason());
+        });
   }
 
   private void checkedHistory(CheckedHistory checkedHistory) throws IOException {

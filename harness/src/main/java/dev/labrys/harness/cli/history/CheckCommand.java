@@ -3,6 +3,7 @@ package dev.labrys.harness.cli.history;
 import dev.labrys.checker.Algorithm;
 import dev.labrys.checker.LinearizabilityChecker;
 import dev.labrys.checker.SearchBudget;
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.model.ModelDescription;
 import dev.labrys.checker.model.Models;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,13 +36,16 @@ import picocli.CommandLine.Spec;
 /// `labrys check`: checks histories against a model.
 @Command(
     name = "check",
-    header = "Check recorded histories for linearizability.",
+    header = "Check recorded histories for linearizability, or for a level of isolation.",
     description = {
       "Checks each history against a model: the sequential specification of an object such as"
           + " a register or a queue. The formats of 'labrys convert' are detected. For a"
           + " single history, prints the verdict with an explanation. For several, prints"
           + " one line each and exits with the code of the worst result. From worst to best,"
           + " the results are invalid, error, inconclusive and valid.",
+      "",
+      "For transactions of the model list-append, prints which levels hold, and a witness if"
+          + " the one of --level does not. Histories of Elle and elle-cli are read as they are.",
       "",
       "Given a run directory, repeats all checks of that run and rewrites its verdict"
           + " and report. This also works if the run was killed. Given a directory of runs,"
@@ -58,6 +63,9 @@ import picocli.CommandLine.Spec;
       "",
       "  # Check a Jepsen history that uses independent keys",
       "  labrys check store/history.edn --model kv --keys tuple",
+      "",
+      "  # Check the transactions of an Elle history",
+      "  labrys check history.json --level snapshot-isolation",
       "",
       "  # Check a saved run again",
       "  labrys check runs/20261121T101500-mixed",
@@ -82,8 +90,20 @@ public final class CheckCommand implements Callable<Integer> {
       names = {"-m", "--model"},
       paramLabel = "MODEL",
       description =
-          "Model to check against; see the list above. Required except for run directories.")
+          "Model to check against; see the list above. Required except for run directories, and"
+              + " with --level.")
   private @Nullable String model;
+
+  @Option(
+      names = "--level",
+      paramLabel = "LEVEL",
+      description =
+          "Level that must hold. For transactions: read-committed, snapshot-isolation or"
+              + " serializable, each also with the prefix strong-session- for the order of"
+              + " processes, or strong- for real time. For registers with unique values:"
+              + " sequential. Default: linearizability, which for transactions is"
+              + " strict-serializable.")
+  private @Nullable String level;
 
   @Option(
       names = "--keys",
@@ -177,9 +197,11 @@ public final class CheckCommand implements Callable<Integer> {
     if (explain) {
       terminal.setVerbose();
     }
-    if (files.isEmpty() && model != null) {
-      throw CommandFailure.usage("--model needs the FILE of a history");
+    if (files.isEmpty() && (model != null || level != null)) {
+      throw CommandFailure.usage(
+          (model == null ? "--level" : "--model") + " needs the FILE of a history");
     }
+    Optional<Level> required = Optional.ofNullable(level).map(this::requireLevel);
     if (files.isEmpty()) {
       files = List.of(LatestRun.any(terminal));
     }
@@ -197,7 +219,9 @@ public final class CheckCommand implements Callable<Integer> {
             new HistoryInput(terminal, ReadOptions.standard()),
             models,
             keys,
-            chosen -> LinearizabilityChecker.of(chosen).within(budget).using(algorithm));
+            chosen -> LinearizabilityChecker.of(chosen).within(budget).using(algorithm),
+            required,
+            budget);
     VerdictCounts tally = new VerdictCounts();
     SynchronizedOutput output = new SynchronizedOutput(output(histories, tally), tally);
     ProgressLine progress = new ProgressLine(terminal, histories.names().size());
@@ -221,6 +245,24 @@ public final class CheckCommand implements Callable<Integer> {
     }
     output.end(VerdictOutput.Ending.COMPLETE);
     return tally.exitCode().code();
+  }
+
+  /// Parses a level, and selects the model that it is defined for.
+  private Level requireLevel(String name) {
+    Level parsed;
+    try {
+      parsed = Level.parse(name);
+    } catch (IllegalArgumentException e) {
+      throw new InvalidInputException(e);
+    }
+    String fitting = parsed == Level.SEQUENTIAL ? "register" : "list-append";
+    if (model != null && !model.equals(fitting)) {
+      throw CommandFailure.usage(
+          "--level %s is defined only for the model %s; omit one of the two options"
+              .formatted(parsed, fitting));
+    }
+    model = fitting;
+    return parsed;
   }
 
   private VerdictOutput output(HistoryFiles histories, VerdictCounts tally) throws IOException {

@@ -6,6 +6,7 @@ import dev.labrys.harness.cli.terminal.Printable;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
+import dev.labrys.history.Operation;
 import dev.labrys.history.io.HistoryReader;
 import dev.labrys.history.io.ReadOptions;
 import dev.labrys.history.io.Tail;
@@ -13,6 +14,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.function.Consumer;
 
 /// Reads histories from files, or from standard input for `-`.
 ///
@@ -32,6 +35,15 @@ final class HistoryInput {
       History history = reader.readAll();
       history.annotations().forEach(annotation -> warnIfTorn(name, annotation));
       return history;
+    }
+  }
+
+  /// Passes the operations of the history `name` to `consumer`, and returns its annotations.
+  List<Event> readEach(String name, Consumer<Operation> consumer) throws IOException {
+    try (HistoryReader reader = open(name)) {
+      List<Event> annotations = reader.readEach(consumer);
+      annotations.forEach(annotation -> warnIfTorn(name, annotation));
+      return annotations;
     }
   }
 

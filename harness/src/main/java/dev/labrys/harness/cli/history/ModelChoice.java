@@ -38,6 +38,10 @@ final class ModelChoice {
     }
   }
 
+  boolean isListAppend() {
+    return selectedModel != null && selectedModel.name().equals("list-append");
+  }
+
   Model<?> modelFor(History history) {
     Model<?> model = selectedModel;
     if (model == null) {

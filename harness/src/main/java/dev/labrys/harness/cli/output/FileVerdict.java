@@ -3,6 +3,7 @@ package dev.labrys.harness.cli.output;
 import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
+import dev.labrys.harness.report.LevelReport;
 
 /// The result of `labrys check` for one history.
 public sealed interface FileVerdict {
@@ -17,6 +18,14 @@ public sealed interface FileVerdict {
     @Override
     public ExitCode exitCode() {
       return ExitCode.of(result.status());
+    }
+  }
+
+  /// The history was checked for levels of isolation or consistency.
+  record Leveled(String name, LevelReport report) implements FileVerdict {
+    @Override
+    public ExitCode exitCode() {
+      return ExitCode.of(report.verdict().status());
     }
   }
 

@@ -6,6 +6,7 @@ import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.HistoryFiles;
 import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.report.LevelReport;
 import dev.labrys.harness.report.VerdictPage;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -47,12 +48,21 @@ public final class HtmlPages {
   ///
   /// @param tally counts errors
   public void add(FileVerdict verdict, VerdictCounts tally) {
-    if (!(verdict instanceof FileVerdict.Checked(_, CheckedHistory result))) {
-      return;
+    if (verdict instanceof FileVerdict.Checked(String name, CheckedHistory result)) {
+      write(name, out -> VerdictPage.write(result, out), tally);
+    } else if (verdict instanceof FileVerdict.Leveled(String name, LevelReport report)) {
+      write(name, report::writePage, tally);
     }
-    Path page = isFolder ? path.resolve(uniqueName(result.source()) + ".html") : path;
-    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(page))) {
-      VerdictPage.write(result, out);
+  }
+
+  private interface Page {
+    void write(OutputStream out) throws IOException;
+  }
+
+  private void write(String name, Page page, VerdictCounts tally) {
+    Path file = isFolder ? path.resolve(uniqueName(name) + ".html") : path;
+    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+      page.write(out);
     } catch (IOException e) {
       terminal.warn("labrys: cannot write the page: %s%n".formatted(Diagnosis.of(e).message()));
       tally.addError(ExitCode.UNAVAILABLE);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.report.LevelReport;
 import dev.labrys.harness.report.VerdictJson;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -45,6 +46,10 @@ public final class JsonOutput implements VerdictOutput {
       case FileVerdict.Checked judged -> {
         json.writeFieldName("result");
         json.writeRawValue(VerdictJson.render(judged.result()).strip());
+      }
+      case FileVerdict.Leveled(_, LevelReport report) -> {
+        json.writeFieldName("result");
+        json.writeRawValue(VerdictJson.render(report));
       }
       case FileVerdict.Vacuous(_, String reason) -> json.writeStringField("reason", reason);
       case FileVerdict.Failed(_, Diagnosis diagnosis, _) ->

@@ -7,9 +7,12 @@ import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.HistoryFiles;
 import dev.labrys.harness.cli.terminal.Printable;
 import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.report.Layout;
+import dev.labrys.harness.report.LevelReport;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.VerdictText;
 import java.util.Locale;
+import java.util.function.Function;
 
 /// Prints verdicts as text: either with explanations or one line each, followed by totals if there
 /// are several.
@@ -34,7 +37,11 @@ public final class TextOutput implements VerdictOutput {
   @Override
   public void add(FileVerdict verdict) {
     switch (verdict) {
-      case FileVerdict.Checked judged -> printChecked(judged);
+      case FileVerdict.Checked(_, CheckedHistory result) ->
+          printChecked(
+              verdict, summary(result.verdict()), style -> VerdictText.render(result, style));
+      case FileVerdict.Leveled(_, LevelReport report) ->
+          printChecked(verdict, truncate(report.verdict().reason()), report::text);
       case FileVerdict.Vacuous(String name, String reason) -> line(verdict, name, reason);
       case FileVerdict.Failed(String name, Diagnosis diagnosis, _) -> {
         if (histories.isMultiple()) {
@@ -46,12 +53,13 @@ public final class TextOutput implements VerdictOutput {
     }
   }
 
-  private void printChecked(FileVerdict.Checked judged) {
+  private void printChecked(
+      FileVerdict verdict, String summary, Function<Layout.Style, Layout> explanation) {
     if (!explain) {
-      line(judged, judged.name(), summary(judged.result().verdict()));
+      line(verdict, verdict.name(), summary);
       return;
     }
-    print(terminal, judged.result());
+    terminal.print(explanation.apply(terminal.style()));
     if (histories.isMultiple()) {
       terminal.print("\n");
     }

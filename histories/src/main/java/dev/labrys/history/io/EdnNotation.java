@@ -1,6 +1,5 @@
 package dev.labrys.history.io;
 
-import dev.labrys.history.Event;
 import dev.labrys.history.Value;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,47 +7,21 @@ import org.jspecify.annotations.Nullable;
 
 /// Parses Jepsen histories: either one operation map per line, or a single vector or list of maps.
 /// The maps may be records (`#jepsen.history.Op{…}`).
-final class EdnParser implements EventSource {
+final class EdnNotation implements JepsenParser.Notation {
   private static final int NOT_IN_COLLECTION = 0;
 
   private final TextInput in;
   private final EdnReader reader;
-  private final JepsenEvents events;
-  private final IndexOrder order;
   private int close = NOT_IN_COLLECTION;
   private boolean isStarted;
-  private boolean isAtEnd;
-  private long line;
 
-  EdnParser(InputStream stream, String source) {
+  EdnNotation(InputStream stream, String source) {
     in = new TextInput(stream, source);
     reader = new EdnReader(in);
-    events = new JepsenEvents(source);
-    order = new IndexOrder(source);
   }
 
   @Override
-  public @Nullable Event next() throws IOException {
-    JepsenOp op = order.poll();
-    while (op == null && !isAtEnd) {
-      JepsenOp read = read();
-      if (read == null) {
-        isAtEnd = true;
-        order.end();
-      } else {
-        order.add(read);
-      }
-      op = order.poll();
-    }
-    if (op == null) {
-      return null;
-    }
-    line = op.line;
-    return events.event(op);
-  }
-
-  /// Reads the next operation, or returns null at the end of the file.
-  private @Nullable JepsenOp read() throws IOException {
+  public @Nullable JepsenOp read() throws IOException {
     reader.startEvent();
     int next = reader.skipToToken();
     if (!isStarted && (next == '[' || next == '(')) {
@@ -187,11 +160,6 @@ final class EdnParser implements EventSource {
     if (!op.addExtra(key, value)) {
       throw in.malformed("the key " + key + " occurs twice");
     }
-  }
-
-  @Override
-  public long line() {
-    return line;
   }
 
   @Override

@@ -1,0 +1,76 @@
+package dev.labrys.checker;
+
+import dev.labrys.checker.internal.Limits;
+import dev.labrys.checker.isolation.AmbiguousWriteException;
+import dev.labrys.checker.isolation.Finding;
+import dev.labrys.checker.isolation.Level;
+import dev.labrys.checker.isolation.ListLevels;
+import dev.labrys.checker.isolation.RegisterOrder;
+import dev.labrys.checker.isolation.Transactions;
+import dev.labrys.history.Event;
+import dev.labrys.history.History;
+import dev.labrys.history.Omission;
+import dev.labrys.history.Operation;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/// Checks a history for a [Level] that may be weaker than linearizability.
+///
+/// ```java
+/// LevelChecker checker = new LevelChecker(Level.SNAPSHOT_ISOLATION, SearchBudget.standard());
+/// LevelVerdict verdict = checker.checkLists(history);
+/// ```
+///
+/// All methods throw an [AmbiguousWriteException] if a value was written to the same key twice.
+///
+/// @param budget its timeout limits the one search, that of snapshot isolation for unread appends
+public record LevelChecker(Level required, SearchBudget budget) {
+
+  /// Decides every level of transactions for a history of the model `list-append`.
+  public LevelVerdict checkLists(History history) {
+    Transactions transactions = new Transactions();
+    history.operations().stream()
+        .sorted(Comparator.comparingInt(Operation::returnPosition))
+        .forEach(transactions::add);
+    return checkLists(transactions, history.annotations());
+  }
+
+  /// Does the same for a history that is too large to be held as operations.
+  public LevelVerdict checkLists(Transactions transactions, List<Event> annotations) {
+    if (!Level.TRANSACTIONAL.contains(required)) {
+      throw new IllegalArgumentException(required + " is no level of transactions");
+    }
+    long start = System.nanoTime();
+    Map<Level, Finding> findings = inapplicable(Level.TRANSACTIONAL, annotations);
+    List<Level> others =
+        Level.TRANSACTIONAL.stream().filter(level -> !findings.containsKey(level)).toList();
+    findings.putAll(
+        ListLevels.decide(
+            transactions, others, Limits.within(budget.timeout(), budget.memoryBytes())));
+    return new LevelVerdict(required, findings, transactions.size(), System.nanoTime() - start);
+  }
+
+  /// Checks each key of a history of the model `register`. That is for sequential consistency if
+  /// the required level implies it, and otherwise only for reads of values that were written.
+  public LevelVerdict checkRegisters(History history) {
+    long start = System.nanoTime();
+    Level level = required.implies(Level.SEQUENTIAL) ? Level.SEQUENTIAL : Level.READ_COMMITTED;
+    Map<Level, Finding> findings = inapplicable(List.of(level), history.annotations());
+    findings.computeIfAbsent(level, same -> RegisterOrder.decide(history.operations(), level));
+    return new LevelVerdict(level, findings, history.size(), System.nanoTime() - start);
+  }
+
+  private static Map<Level, Finding> inapplicable(List<Level> levels, List<Event> annotations) {
+    Map<Level, Finding> findings = new EnumMap<>(Level.class);
+    for (Omission omission : Omission.in(annotations)) {
+      Level.Order order =
+          omission == Omission.PROCESSES ? Level.Order.SESSION : Level.Order.REAL_TIME;
+      levels.stream()
+          .filter(level -> level.order() == order)
+          .forEach(level -> findings.put(level, new Finding.Inapplicable(omission.reason())));
+    }
+    return findings;
+  }
+}

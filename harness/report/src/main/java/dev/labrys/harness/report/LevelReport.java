@@ -1,0 +1,126 @@
+package dev.labrys.harness.report;
+
+import dev.labrys.checker.LevelVerdict;
+import dev.labrys.checker.isolation.Finding;
+import dev.labrys.checker.isolation.Level;
+import dev.labrys.checker.isolation.Witness;
+import dev.labrys.harness.report.Layout.Tone;
+import dev.labrys.history.FaultInterval;
+import dev.labrys.history.Operation;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// Shows which levels a history has, in a terminal or on a page.
+///
+/// @param source a display name for the history
+public record LevelReport(String source, LevelVerdict verdict, List<FaultInterval> faults) {
+  private static final int LIMIT = 300;
+  private static final HtmlFile FILE =
+      new HtmlFile(
+          "levels.html",
+          List.of("page.css", "witness.css"),
+          List.of("element.js", "theme.js", "levels.js"));
+
+  public Layout text(Layout.Style style) {
+    Layout out = new Layout(style);
+    out.verdict(verdict.status(), DisplayText.text(source, LIMIT) + "  " + verdict.required());
+    out.blank().paragraph(Tone.STRONG, "  ", DisplayText.sentence(verdict.reason(), LIMIT));
+    verdict.witness().ifPresent(witness -> explain(witness, out));
+    if (verdict.findings().size() > 1) {
+      out.blank();
+      verdict
+          .findings()
+          .forEach((level, finding) ->
+              out.paragraph(Tone.NORMAL, "  %-35s".formatted(level), describe(finding)));
+    }
+    return out.blank()
+        .paragraph(
+            Tone.FAINT,
+            "  ",
+            "%s, %s"
+                .formatted(
+                    DisplayText.count(verdict.operations(), "operation"),
+                    DisplayText.duration(verdict.nanos())));
+  }
+
+  private void explain(Witness witness, Layout out) {
+    out.blank();
+    for (Operation operation : WitnessFigure.limit(witness.operations())) {
+      out.field(Witness.label(operation.index()), WitnessFigure.describe(operation));
+    }
+    for (Witness.Case each : WitnessFigure.limit(witness.cases())) {
+      out.blank();
+      if (!each.assumptions().isEmpty()) {
+        out.paragraph(Tone.NORMAL, "  ", WitnessFigure.condition(each));
+      }
+      for (Witness.Edge edge : WitnessFigure.limit(each.edges())) {
+        out.field(edge.dependency().toString(), DisplayText.sentence(edge.reason(), LIMIT));
+      }
+    }
+    out.blank().paragraph(Tone.NORMAL, "  ", WitnessFigure.conclusion(witness));
+    for (FaultInterval fault : WitnessFigure.faultsAround(witness, faults)) {
+      out.field("fault", WitnessFigure.describe(fault));
+    }
+  }
+
+  private static String describe(Finding finding) {
+    return switch (finding) {
+      case Finding.Holds holds -> "holds";
+      case Finding.Violated(Witness witness) -> "violated: " + witness.name();
+      case Finding.Unknown(String reason) -> "unknown: " + reason;
+      case Finding.Inapplicable(String reason) -> "not checked: " + reason;
+    };
+  }
+
+  /// Writes a self-contained page as UTF-8, without closing `out`.
+  public void writePage(OutputStream out) throws IOException {
+    String word = verdict.status().word();
+    String name = Html.escape(DisplayText.text(source, LIMIT));
+    FILE.write(
+        Map.of(
+            "title",
+            word + ": " + name,
+            "kind",
+            word,
+            "header",
+            PageSummary.head(
+                source, verdict.required().toString(), verdict.status(), verdict.reason()),
+            "levels",
+            cards(verdict, verdict.witnesses(), faults)),
+        out);
+  }
+
+  /// Returns the sections of a page that show some witnesses, and the result for each level.
+  static String cards(LevelVerdict verdict, List<Witness> witnesses, List<FaultInterval> faults) {
+    return witnesses.stream()
+            .map(witness -> new WitnessFigure(witness, faults).card())
+            .collect(Collectors.joining())
+        + """
+        <section class="card">
+        <h2>Levels</h2>
+        <div class="scroll" tabindex="0" role="group" aria-label="Levels"><table>
+        <thead><tr><th scope="col">Level</th><th scope="col">Result</th>\
+        <th scope="col">Rule</th></tr></thead>
+        <tbody>
+        %s</tbody></table></div>
+        </section>
+        """
+            .formatted(
+                verdict.findings().entrySet().stream()
+                    .map(each -> row(each.getKey(), each.getValue(), verdict.required()))
+                    .collect(Collectors.joining()));
+  }
+
+  private static String row(Level level, Finding finding, Level required) {
+    return "<tr%s><th scope=\"row\">%s%s</th><td>%s</td><td>%s</td></tr>\n"
+        .formatted(
+            level == required && finding instanceof Finding.Violated ? " class=\"culprit\"" : "",
+            level,
+            level == required ? " <strong>(required)</strong>" : "",
+            Html.escape(describe(finding)),
+            Html.escape(level.rule()));
+  }
+}
