@@ -47,7 +47,8 @@ public record LevelVerdict(
   /// Returns the result in one sentence, without the details of a witness.
   public String reason() {
     return switch (finding()) {
-      case Finding.Holds holds -> "the level %s holds, by a verified order of the operations".formatted(required);
+      case Finding.Holds holds ->
+          "the level %s holds, by a verified order of the operations".formatted(required);
       case Finding.Violated(Witness witness) ->
           "the level %s is violated by %s, %s"
               .formatted(required, witness.name(), witness.description());

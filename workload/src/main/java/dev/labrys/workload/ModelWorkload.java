@@ -1,6 +1,8 @@
 package dev.labrys.workload;
 
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.model.Models;
+import dev.labrys.checker.run.review.Check;
 import dev.labrys.checker.run.review.Linearizable;
 import dev.labrys.cluster.Action;
 import dev.labrys.history.Value;
@@ -108,6 +110,17 @@ record ModelWorkload(
   @Override
   public Generator generator(WorkloadOptions options) {
     return load.apply(options);
+  }
+
+  /// Operations on a single object are linearizable if snapshots respect real time.
+  @Override
+  public Optional<Check> checkAt(Level level) {
+    if (model().equals("list-append")) {
+      return Optional.of(Check.atLevel(level)).filter(_ -> Level.TRANSACTIONAL.contains(level));
+    }
+    return level.implies(Level.STRONG_SNAPSHOT_ISOLATION)
+        ? Optional.of(check)
+        : Optional.of(Check.atLevel(level)).filter(_ -> model().equals("register"));
   }
 
   /// Drains a queue, and reads a log to its end.

@@ -1,5 +1,6 @@
 package dev.labrys.workload;
 
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.Action;
 import dev.labrys.history.PublicApi;
@@ -41,6 +42,12 @@ public interface Workload {
   Generator generator(WorkloadOptions options);
 
   Check check();
+
+  /// Returns the check for a system that promises only `level`; empty if this workload needs more.
+  /// By default, it needs strict serializability.
+  default Optional<Check> checkAt(Level level) {
+    return level == Level.STRICT_SERIALIZABLE ? Optional.of(check()) : Optional.empty();
+  }
 
   /// Returns how to perform the actions on a store that has only get, put and compare-and-set.
   default Optional<Emulation> emulation() {

@@ -1,5 +1,7 @@
 package dev.labrys.workload;
 
+import dev.labrys.checker.isolation.Level;
+import dev.labrys.checker.run.review.AtLevel;
 import dev.labrys.checker.run.review.Check;
 import dev.labrys.checker.run.review.Linearizable;
 import dev.labrys.cluster.Action;
@@ -16,9 +18,15 @@ import java.util.stream.Collectors;
 ///
 /// @param parts the workloads, each with its own model
 /// @param load the endless actions of the clients
-public record WorkloadPlan(String name, String summary, List<Workload> parts, Generator load) {
+/// @param level what the system promises; empty for linearizability
+public record WorkloadPlan(
+    String name, String summary, List<Workload> parts, Generator load, Optional<Level> level) {
   public WorkloadPlan {
     parts = List.copyOf(parts);
+  }
+
+  public WorkloadPlan(String name, String summary, List<Workload> parts, Generator load) {
+    this(name, summary, parts, load, Optional.empty());
   }
 
   public static WorkloadPlan of(Workload workload, WorkloadOptions options) {
@@ -37,7 +45,17 @@ public record WorkloadPlan(String name, String summary, List<Workload> parts, Ge
 
   /// Returns the check of each model.
   public Map<String, Check> checks() {
-    return parts.stream().collect(Collectors.toMap(Workload::model, Workload::check));
+    return parts.stream().collect(Collectors.toMap(Workload::model, this::checkOf));
+  }
+
+  /// Returns the check of one of the parts.
+  public Check checkOf(Workload part) {
+    return level.map(promised -> part.checkAt(promised).orElseThrow()).orElseGet(part::check);
+  }
+
+  /// Returns this plan for a system that promises a level at which all parts can be checked.
+  public WorkloadPlan at(Optional<Level> promised) {
+    return new WorkloadPlan(name, summary, parts, load, promised);
   }
 
   /// Returns the checks as the record of a run names them.
@@ -46,9 +64,11 @@ public record WorkloadPlan(String name, String summary, List<Workload> parts, Ge
         .map(part ->
             new Setup.ModelCheck(
                 part.model(),
-                part.check() instanceof Linearizable linearizable
-                    ? linearizable.checker()
-                    : Setup.ModelCheck.GUARANTEES))
+                switch (checkOf(part)) {
+                  case Linearizable linearizable -> linearizable.checker();
+                  case AtLevel(Level promised) -> promised.toString();
+                  default -> Setup.ModelCheck.GUARANTEES;
+                }))
         .toList();
   }
 
@@ -75,6 +95,7 @@ public record WorkloadPlan(String name, String summary, List<Workload> parts, Ge
         name,
         summary,
         parts,
-        load.only(action -> parts.stream().noneMatch(part -> part.affectsOthers(action))));
+        load.only(action -> parts.stream().noneMatch(part -> part.affectsOthers(action))),
+        level);
   }
 }

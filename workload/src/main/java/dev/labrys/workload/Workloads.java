@@ -1,5 +1,6 @@
 package dev.labrys.workload;
 
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.config.InvalidInputException;
 import java.util.ArrayList;
@@ -77,6 +78,11 @@ public record Workloads(List<Workload> members) {
                 operations.supports(each.model())
                     || (operations.hasKeyValue() && each.emulation().isPresent()))
             .toList());
+  }
+
+  /// Returns the workloads that can be checked at a level.
+  public Workloads checkableAt(Level level) {
+    return new Workloads(members.stream().filter(each -> each.checkAt(level).isPresent()).toList());
   }
 
   /// Returns the names, with the default last if any of its parts is here.

@@ -2,6 +2,8 @@ package dev.labrys.checker.isolation;
 
 import dev.labrys.history.Operation;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The proof that a history lacks a level: an impossible read, a cycle, or a cycle for each way in
 /// which some unread appends can be ordered.
@@ -44,7 +46,22 @@ public record Witness(Anomaly anomaly, Level level, List<Operation> operations, 
   /// A contradiction.
   ///
   /// @param assumptions the order of unread appends under which it follows; usually empty
-  public record Case(List<String> assumptions, List<Edge> edges) {}
+  public record Case(List<String> assumptions, List<Edge> edges) {
+    /// Returns the line that introduces the edges, if they need assumptions.
+    public Optional<String> condition() {
+      return Optional.of("If %s:".formatted(String.join(", and ", assumptions)))
+          .filter(line -> !assumptions.isEmpty());
+    }
+  }
+
+  /// Returns the conditions and the reasons of the edges, case by case.
+  public List<String> sentences() {
+    return cases.stream()
+        .flatMap(each ->
+            Stream.concat(
+                each.condition().stream(), each.edges().stream().map(edge -> edge.reason() + ".")))
+        .toList();
+  }
 
   /// Returns the name of the anomaly, with Elle's suffix for the order that it needs.
   public String name() {

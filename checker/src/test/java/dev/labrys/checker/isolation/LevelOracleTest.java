@@ -28,8 +28,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/// Compares the verdicts on levels with brute force. `-Doracle.histories=N` sets the number of random
-/// histories.
+/// Compares the verdicts on levels with brute force. `-Doracle.histories=N` sets the number of
+/// random histories.
 final class LevelOracleTest {
   private static final int HISTORIES = Integer.getInteger("oracle.histories", Tier.cases(20_000));
   private static final SearchBudget BUDGET = new SearchBudget(Duration.ofMinutes(5), 1 << 28, 1);
@@ -46,7 +46,8 @@ final class LevelOracleTest {
     int splits = 0;
     for (int i = 0; i < HISTORIES; i++) {
       History history = lists();
-      LevelVerdict verdict = new LevelChecker(Level.STRICT_SERIALIZABLE, BUDGET).checkLists(history);
+      LevelVerdict verdict =
+          new LevelChecker(Level.STRICT_SERIALIZABLE, BUDGET).checkLists(history);
       verdict
           .findings()
           .forEach((level, finding) ->

@@ -97,7 +97,9 @@ final class ListLevelsTest {
     int satisfiable = 0;
     for (int round = 0; round < 100; round++) {
       int[] literals =
-          IntStream.range(0, 16).map(i -> random.nextInt(1, 4) * (random.nextBoolean() ? 1 : -1)).toArray();
+          IntStream.range(0, 16)
+              .map(i -> random.nextInt(1, 4) * (random.nextBoolean() ? 1 : -1))
+              .toArray();
       boolean expected = IntStream.range(0, 8).anyMatch(model -> satisfies(model, literals));
 
       assertThat(check(Level.SNAPSHOT_ISOLATION, encode(literals)).status())
@@ -112,7 +114,8 @@ final class ListLevelsTest {
     return IntStream.range(0, literals.length / 2)
         .allMatch(clause ->
             IntStream.of(literals[2 * clause], literals[2 * clause + 1])
-                .anyMatch(literal -> ((model >> (Math.abs(literal) - 1)) & 1) == (literal > 0 ? 1 : 0)));
+                .anyMatch(
+                    literal -> ((model >> (Math.abs(literal) - 1)) & 1) == (literal > 0 ? 1 : 0)));
   }
 
   private static String encode(int[] literals) {
@@ -143,7 +146,8 @@ final class ListLevelsTest {
         IntStream.range(0, 50_000).mapToObj(i -> "x+" + i).collect(Collectors.joining(" / "));
 
     assertThat(check(Level.SNAPSHOT_ISOLATION, script + " / x=").status()).isEqualTo(Status.VALID);
-    assertThat(check(Level.STRICT_SERIALIZABLE, script + " / x=").witness().orElseThrow().operations())
+    assertThat(
+            check(Level.STRICT_SERIALIZABLE, script + " / x=").witness().orElseThrow().operations())
         .hasSize(2);
   }
 

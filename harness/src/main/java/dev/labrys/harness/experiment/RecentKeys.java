@@ -61,7 +61,7 @@ final class RecentKeys {
     defaultModel = workload.models().getFirst();
     for (Workload part : workload.parts()) {
       // A user's model may hang, and nothing could then end a simulated run.
-      if (part.check() instanceof Linearizable check && check.isBuiltIn()) {
+      if (workload.checkOf(part) instanceof Linearizable check && check.isBuiltIn()) {
         checkers.put(part.model(), Checkers.named(check.checker(), check.model(), BUDGET));
       }
     }

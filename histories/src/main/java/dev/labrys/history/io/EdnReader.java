@@ -3,7 +3,6 @@ package dev.labrys.history.io;
 import dev.labrys.history.Limits;
 import dev.labrys.history.Value;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

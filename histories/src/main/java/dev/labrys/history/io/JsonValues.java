@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.labrys.history.Limits;
 import dev.labrys.history.Value;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

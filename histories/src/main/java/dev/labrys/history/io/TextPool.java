@@ -1,9 +1,9 @@
 package dev.labrys.history.io;
 
-import org.jspecify.annotations.Nullable;
 import dev.labrys.history.Value;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Interns strings, so that the function names and keys of a large history are stored only once.
 /// The pool is bounded: once it is full, new strings are no longer interned.

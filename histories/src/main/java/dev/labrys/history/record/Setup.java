@@ -51,7 +51,7 @@ public record Setup(
     /// The checker of a model that has its own guarantees instead of linearizability.
     public static final String GUARANTEES = "guarantees";
 
-    public boolean isLinearizability() {
+    public boolean hasModel() {
       return !checker.equals(GUARANTEES);
     }
   }

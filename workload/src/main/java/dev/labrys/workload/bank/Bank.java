@@ -1,5 +1,6 @@
 package dev.labrys.workload.bank;
 
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.result.Rule;
 import dev.labrys.checker.run.review.Check;
 import dev.labrys.checker.run.review.Clue;
@@ -52,6 +53,11 @@ public final class Bank implements Workload, KeyedScript {
   @Override
   public Check check() {
     return review -> review.byKey().forEach(bank -> check(bank, review));
+  }
+
+  @Override
+  public Optional<Check> checkAt(Level level) {
+    return Optional.of(check()).filter(_ -> level.implies(Level.SNAPSHOT_ISOLATION));
   }
 
   @Override

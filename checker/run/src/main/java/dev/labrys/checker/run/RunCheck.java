@@ -1,6 +1,7 @@
 package dev.labrys.checker.run;
 
 import dev.labrys.checker.SearchBudget;
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.model.MalformedCallException;
 import dev.labrys.checker.model.Models;
 import dev.labrys.checker.result.CheckResult;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// The result of all checks of a run.
 ///
@@ -136,10 +138,8 @@ public record RunCheck(
     List<CheckResult> results = new ArrayList<>();
     try {
       for (Setup.ModelCheck spec : record.setup().checks()) {
-        Check check =
-            Optional.ofNullable(checks.get(spec.model()))
-                .orElseGet(() -> new Linearizable(spec.checker(), Models.named(spec.model())));
-        results.addAll(new Examination(record, spec.model(), check, budget).results());
+        results.addAll(
+            new Examination(record, spec.model(), checkOf(spec, checks), budget).results());
       }
     } catch (Value.TypeMismatchException | MalformedCallException e) {
       results.add(
@@ -147,6 +147,15 @@ public record RunCheck(
               "replies", "malformed replies", "malformed reply: " + e.getMessage()));
     }
     return results;
+  }
+
+  private static Check checkOf(Setup.ModelCheck spec, Map<String, Check> checks) {
+    return Stream.of(Level.values())
+        .filter(level -> level.toString().equals(spec.checker()))
+        .findFirst()
+        .map(Check::atLevel)
+        .or(() -> Optional.ofNullable(checks.get(spec.model())))
+        .orElseGet(() -> new Linearizable(spec.checker(), Models.named(spec.model())));
   }
 
   private static List<String> remarks(RunEvents events) {

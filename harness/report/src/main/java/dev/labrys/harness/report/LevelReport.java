@@ -53,9 +53,7 @@ public record LevelReport(String source, LevelVerdict verdict, List<FaultInterva
     }
     for (Witness.Case each : WitnessFigure.limit(witness.cases())) {
       out.blank();
-      if (!each.assumptions().isEmpty()) {
-        out.paragraph(Tone.NORMAL, "  ", WitnessFigure.condition(each));
-      }
+      each.condition().ifPresent(line -> out.paragraph(Tone.NORMAL, "  ", line));
       for (Witness.Edge edge : WitnessFigure.limit(each.edges())) {
         out.field(edge.dependency().toString(), DisplayText.sentence(edge.reason(), LIMIT));
       }

@@ -57,10 +57,6 @@ final class WitnessFigure {
     return items.subList(0, Math.min(MAX_ITEMS, items.size()));
   }
 
-  static String condition(Witness.Case each) {
-    return "If %s:".formatted(String.join(", and ", each.assumptions()));
-  }
-
   /// Returns the sentences that say why the edges prove a violation.
   static String conclusion(Witness witness) {
     Witness.Edge first = witness.cases().getFirst().edges().getFirst();
@@ -168,7 +164,7 @@ final class WitnessFigure {
     %s</ol>
     """
         .formatted(
-            each.assumptions().isEmpty() ? "" : "<h3>%s</h3>\n".formatted(condition(each)),
+            each.condition().map("<h3>%s</h3>\n"::formatted).orElse(""),
             WIDTH,
             (rows.size() + faults.size()) * ROW_HEIGHT + 8,
             drawing,

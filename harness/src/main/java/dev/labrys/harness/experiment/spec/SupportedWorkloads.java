@@ -1,31 +1,40 @@
 package dev.labrys.harness.experiment.spec;
 
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.workload.Workload;
 import dev.labrys.workload.WorkloadPlan;
 import dev.labrys.workload.Workloads;
 import java.util.List;
+import java.util.Optional;
 
 /// The workloads that a cluster can run.
 ///
 /// @param all the workloads that exist, including the user's own
-public record SupportedWorkloads(String system, Operations operations, Workloads all) {
+/// @param level what the system promises; empty for linearizability
+public record SupportedWorkloads(
+    String system, Operations operations, Workloads all, Optional<Level> level) {
   /// Returns the workloads of `cluster`, without building or starting it.
   public static SupportedWorkloads of(ClusterPlan cluster) {
     return new SupportedWorkloads(
         cluster.system(),
         cluster.operations(),
-        Workloads.BUILT_IN.plus(cluster.userCode().workloads()));
+        Workloads.BUILT_IN.plus(cluster.userCode().workloads()),
+        cluster.tested().level(cluster.settings()));
   }
 
   public List<String> names() {
-    return all.runningOn(operations).names();
+    return runningOn(operations).names();
+  }
+
+  private Workloads runningOn(Operations offered) {
+    return level.map(all.runningOn(offered)::checkableAt).orElseGet(() -> all.runningOn(offered));
   }
 
   /// Returns the workloads that test one of the system's own models.
   public List<String> own() {
-    return all.runningOn(new Operations(false, operations.models())).members().stream()
+    return runningOn(new Operations(false, operations.models())).members().stream()
         .map(Workload::name)
         .toList();
   }
@@ -41,6 +50,16 @@ public record SupportedWorkloads(String system, Operations operations, Workloads
   public WorkloadPlan require(String workload) {
     if (!contains(workload)) {
       String name = all.named(workload).name();
+      if (all.runningOn(operations).names().contains(name)) {
+        throw new InvalidInputException(
+            "the workload '%s' needs more than the level %s, which %s promises; use one of: %s%s"
+                .formatted(
+                    name,
+                    level.orElseThrow(),
+                    system,
+                    String.join(", ", names()),
+                    Workloads.BUILT_IN.names().contains(name) ? "" : ", or implement checkAt"));
+      }
       throw new InvalidInputException(
           Workloads.BUILT_IN.names().contains(name)
               ? "this cluster of %s lacks the operations of the workload '%s'; use one of: %s"
@@ -48,6 +67,6 @@ public record SupportedWorkloads(String system, Operations operations, Workloads
               : "clients can't perform the workload '%s' on %s: list it under 'operations' in the system file, add a ClientFactory, or give it an emulation for a key/value store"
                   .formatted(name, system));
     }
-    return all.runningOn(operations).named(workload);
+    return runningOn(operations).named(workload).at(level);
   }
 }

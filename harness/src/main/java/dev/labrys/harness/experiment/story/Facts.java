@@ -1,5 +1,6 @@
 package dev.labrys.harness.experiment.story;
 
+import dev.labrys.checker.isolation.Witness;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Rule;
 import dev.labrys.checker.result.Violation;
@@ -125,6 +126,18 @@ record Facts(
     for (CheckResult result : report.checkResults()) {
       if (result instanceof CheckResult.Violated violated && violated.proven().equals(violation)) {
         return Optional.ofNullable(violated.clauses().get(operation));
+      }
+      if (result instanceof CheckResult.Leveled
+          && result.violation().equals(Optional.of(violation))) {
+        return Optional.of(operation)
+            .filter(Operation::isOk)
+            .map(each ->
+                "is %s, and %s"
+                    .formatted(
+                        Witness.label(each.index()),
+                        each.output().isNil() && !each.input().isNil()
+                            ? "writes " + each.input().brief()
+                            : "returns " + each.output().brief()));
       }
     }
     return Optional.empty();

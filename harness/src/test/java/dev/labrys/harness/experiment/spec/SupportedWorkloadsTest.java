@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -44,7 +45,8 @@ final class SupportedWorkloadsTest {
   @Test
   void systemWithoutKeysRunsOnlyItsOwnWorkloads() {
     SupportedWorkloads supported =
-        new SupportedWorkloads("x", Operations.of(List.of("queue")), Workloads.BUILT_IN);
+        new SupportedWorkloads(
+            "x", Operations.of(List.of("queue")), Workloads.BUILT_IN, Optional.empty());
 
     assertThat(supported.own()).containsExactly("queue");
     assertThat(supported.contains("register")).isFalse();
@@ -54,7 +56,9 @@ final class SupportedWorkloadsTest {
   @Test
   void misspelledOperationsAreAnError() {
     assertThatThrownBy(
-            new SupportedWorkloads("x", Operations.of(List.of("quue")), Workloads.BUILT_IN)::names)
+            new SupportedWorkloads(
+                    "x", Operations.of(List.of("quue")), Workloads.BUILT_IN, Optional.empty())
+                ::names)
         .hasMessageStartingWith("unknown entry 'quue' under 'operations'");
   }
 

@@ -149,9 +149,7 @@ final class DescribedProgram
         Map<String, List<String>> built = builds.get(file, system.options());
         if (file.client().isPresent()) {
           JavaClient client = file.client().get();
-          clients =
-              Optional.of(
-                  client.create(ClientFactory.class, builds.classLoader(client.paths(built))));
+          clients = Optional.of(client.factory(builds.classLoader(client.paths(built)), built));
         }
         values = built;
       } catch (IOException e) {
@@ -194,10 +192,10 @@ final class DescribedProgram
     Map<String, List<String>> placeholders = new HashMap<>();
     placeholders.put("events", List.of(setup.events().toString()));
     placeholders.put("data", List.of(setup.data().toString()));
-    ports().forEach(port -> put(placeholders, port, setup.listen(port)));
-    put(placeholders, CLIENT_PORT, setup.listen(clientPort()));
-    put(placeholders, "client-proxy", setup.advertised(setup.node(), CLIENT_PORT));
-    put(placeholders, "advertise", dial(setup, setup.node()));
+    ports().forEach(port -> Template.put(placeholders, port, setup.listen(port)));
+    Template.put(placeholders, CLIENT_PORT, setup.listen(clientPort()));
+    Template.put(placeholders, "client-proxy", setup.advertised(setup.node(), CLIENT_PORT));
+    Template.put(placeholders, "advertise", dial(setup, setup.node()));
     placeholders.put("rejoins", List.of(rejoinCounts.getOrDefault(setup.node(), 0).toString()));
     List<NodeId> members = rejoined.getOrDefault(setup.node(), setup.nodes());
     placeholders.put("all", members.stream().map(node -> member(setup, node)).toList());
@@ -270,17 +268,11 @@ final class DescribedProgram
     Map<String, List<String>> values = new HashMap<>();
     values.put("id", List.of(node.name()));
     values.put("number", List.of(Integer.toString(setup.nodes().indexOf(node) + 1)));
-    put(values, "dial", dial(setup, node));
+    Template.put(values, "dial", dial(setup, node));
     for (String port : file.server().ports()) {
       values.put(port + "-port", List.of(Integer.toString(setup.advertised(node, port).port())));
     }
     return values;
-  }
-
-  private static void put(Map<String, List<String>> values, String name, Address address) {
-    values.put(name, List.of(address.toString()));
-    values.put(name + "-host", List.of(address.host()));
-    values.put(name + "-port", List.of(Integer.toString(address.port())));
   }
 
   @Override
@@ -572,10 +564,10 @@ final class DescribedProgram
     Address client = Objects.requireNonNull(clients.get(node));
     Optional<NodeSetup> setup = Optional.ofNullable(setups.get(node));
     Map<String, List<String>> placeholders = new HashMap<>(values());
-    put(placeholders, "listen", listen);
-    put(placeholders, "node", client);
+    Template.put(placeholders, "listen", listen);
+    Template.put(placeholders, "node", client);
     placeholders.put("cluster", clients.values().stream().map(Address::toString).toList());
-    put(placeholders, "direct", setup.map(own -> own.direct(CLIENT_PORT)).orElse(client));
+    Template.put(placeholders, "direct", setup.map(own -> own.direct(CLIENT_PORT)).orElse(client));
     placeholders.put(
         "node-admin",
         List.of(

@@ -91,6 +91,11 @@ public enum Field {
       "What a server offers, if not just `key-value` (get, put and compare-and-set). Any other"
           + " entry is a model whose [operations](operations.md) it has itself, such as `watch`."
           + " Hunts draw their workloads. With `http`, the default is what it maps."),
+  LEVEL(
+      "level",
+      STRING,
+      "The [level](levels.md) that the system promises, if not linearizability. It may be a"
+          + " setting."),
   JAVA(
       "java",
       STRING,
@@ -260,6 +265,37 @@ public enum Field {
       "A [Java client](systems.md#java-clients), which replaces the line protocol."),
   CLIENT_CLASS("client.class", STRING.required(), "The name of its class."),
   CLIENT_CLASSPATH("client.classpath", LIST, "Its jars and directories, relative to this file."),
+  SQL("sql", FIELDS, "[A JDBC client](../how-to/databases.md), which replaces the line protocol."),
+  SQL_DRIVER("sql.driver", STRING.required(), "Its driver, as `GROUP:ARTIFACT:VERSION` or a jar."),
+  SQL_URL("sql.url", STRING.required(), "The URL, with settings and the address `{node}`."),
+  SQL_USER("sql.user", STRING, "The user, unless a cluster file names one."),
+  SQL_PASSWORD_ENV("sql.password-env", STRING, "The environment variable that has its password."),
+  SQL_ISOLATION(
+      "sql.isolation",
+      STRING.orElse("serializable"),
+      "What connections ask for: `read-uncommitted`, `read-committed`, `repeatable-read`,"
+          + " `serializable`, or a setting."),
+  SQL_SCHEMA(
+      "sql.schema",
+      STRING_OR_LIST.orElse(
+          "CREATE TABLE IF NOT EXISTS labrys (k VARCHAR(200) PRIMARY KEY, v VARCHAR(8000))"),
+      "Creates the table unless it exists. All statements may use settings."),
+  SQL_SELECT(
+      "sql.select", STRING.orElse("SELECT v FROM labrys WHERE k = :key"), "Reads a key's text."),
+  SQL_UPDATE(
+      "sql.update", STRING.orElse("UPDATE labrys SET v = :value WHERE k = :key"), "Replaces it."),
+  SQL_APPEND(
+      "sql.append",
+      STRING.orElse("UPDATE labrys SET v = CONCAT(v, :value) WHERE k = :key"),
+      "Extends it."),
+  SQL_INSERT(
+      "sql.insert",
+      STRING.orElse("INSERT INTO labrys (k, v) VALUES (:key, :value)"),
+      "Follows an `update` or `append` that has changed no row."),
+  SQL_FAILED_COMMITS(
+      "sql.failed-commits",
+      STRING_OR_LIST.orElse("40001"),
+      "The SQL states with which COMMIT has certainly failed. Any other error in it is unknown."),
   CREDENTIALS(
       "credentials",
       LIST.among(Credentials.Kind.class),

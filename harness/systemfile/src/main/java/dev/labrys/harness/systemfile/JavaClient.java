@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.cluster.ClientFactory;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
@@ -10,36 +11,52 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// The field `client` of a system file.
-record JavaClient(String className, List<Template> classPath) {
-  static JavaClient parse(Yaml yaml, TemplateParser templates) {
-    YamlFields fields = Field.CLIENT.readNested(yaml);
-    return new JavaClient(
-        YamlFields.text(fields.required(Field.CLIENT_CLASS.key())),
-        templates.items(fields, Field.CLIENT_CLASSPATH));
-  }
+/// A client that runs in the JVM of Labrys, and replaces the line protocol.
+sealed interface JavaClient permits JavaClient.Named, SqlFields {
+  List<Template> classPath();
+
+  /// Returns the factory of one cluster's clients.
+  ///
+  /// @param loader loads from the [#paths]
+  /// @param values the cluster-wide placeholders
+  ClientFactory factory(ClassLoader loader, Map<String, List<String>> values);
 
   /// Returns the class path. Relative entries start at the directory of the system file.
-  List<Path> paths(Map<String, List<String>> values) {
+  default List<Path> paths(Map<String, List<String>> values) {
     Path here = Path.of(Objects.requireNonNull(values.get("here")).getFirst());
-    return classPath.stream()
+    return classPath().stream()
         .flatMap(entry -> Stream.of(entry.text(values).split(File.pathSeparator, -1)))
         .map(here::resolve)
         .toList();
   }
 
-  /// Returns a new instance of the class.
-  ///
-  /// @throws InvalidInputException if it is missing, or is not a `type`
-  <T> T create(Class<T> type, ClassLoader loader) {
-    try {
-      return loader.loadClass(className).asSubclass(type).getConstructor().newInstance();
-    } catch (ReflectiveOperationException | ClassCastException | LinkageError e) {
-      throw new InvalidInputException(
-          "cannot load the client %s, which must be a public %s on the class path: %s"
-              .formatted(
-                  className, type.getSimpleName(), Objects.requireNonNullElse(e.getCause(), e)),
-          e);
+  /// The field `client` of a system file.
+  record Named(String className, List<Template> classPath) implements JavaClient {
+    static Named parse(Yaml yaml, TemplateParser templates) {
+      YamlFields fields = Field.CLIENT.readNested(yaml);
+      return new Named(
+          YamlFields.text(fields.required(Field.CLIENT_CLASS.key())),
+          templates.items(fields, Field.CLIENT_CLASSPATH));
+    }
+
+    @Override
+    public ClientFactory factory(ClassLoader loader, Map<String, List<String>> values) {
+      return create(ClientFactory.class, loader);
+    }
+
+    /// Returns a new instance of the class.
+    ///
+    /// @throws InvalidInputException if it is missing, or is not a `type`
+    <T> T create(Class<T> type, ClassLoader loader) {
+      try {
+        return loader.loadClass(className).asSubclass(type).getConstructor().newInstance();
+      } catch (ReflectiveOperationException | ClassCastException | LinkageError e) {
+        throw new InvalidInputException(
+            "cannot load the client %s, which must be a public %s on the class path: %s"
+                .formatted(
+                    className, type.getSimpleName(), Objects.requireNonNullElse(e.getCause(), e)),
+            e);
+      }
     }
   }
 }

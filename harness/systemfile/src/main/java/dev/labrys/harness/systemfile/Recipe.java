@@ -82,7 +82,8 @@ record Recipe(
   Optional<ProgramFactory> factory() {
     return client
         .filter(_ -> driver == DriverName.BUILT_IN)
-        .map(named -> named.create(ProgramFactory.class, Recipe.class.getClassLoader()));
+        .map(named ->
+            ((JavaClient.Named) named).create(ProgramFactory.class, Recipe.class.getClassLoader()));
   }
 
   /// Returns whether the simulator runs the `start` command.

@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.cluster.LogPatterns;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.Operations;
@@ -10,6 +11,7 @@ import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.cluster.sql.SqlMapping;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.history.record.Milestone;
 import dev.labrys.simulator.api.SimulatedSystem;
@@ -24,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Parses system files. [Field] describes their fields.
 final class SystemFile {
@@ -53,6 +56,7 @@ final class SystemFile {
         fields.optional(Field.DESCRIPTION.key(), YamlFields::text).orElse(""),
         settings,
         ElectionTimeout.parse(fields.required(Field.ELECTION_TIMEOUT.key()), settings),
+        fields.optional(Field.LEVEL.key(), yaml -> level(yaml, settings)),
         Tuning.parse(fields),
         fields
             .optional(Field.WORKLOAD.key(), YamlFields::text)
@@ -70,6 +74,13 @@ final class SystemFile {
         fields.items(Field.KNOWN.key(), yaml -> yaml),
         recipe,
         lab);
+  }
+
+  private static Template level(Yaml yaml, DeclaredSettings settings) {
+    Template level = Template.parse(yaml, Set.copyOf(settings.names()));
+    Level _ =
+        YamlFields.parse(yaml, _ -> Level.parse(level.text(Template.values(settings.defaults()))));
+    return level;
   }
 
   private static DeclaredSettings withImplied(DeclaredSettings own, Recipe recipe) {
@@ -93,7 +104,8 @@ final class SystemFile {
     TemplateParser templates = has(fields, Field.PROGRAM) ? plain.with(Launcher.PROGRAM) : plain;
     Recipe.DriverName driver = driver(fields, templates);
     ServerFields server = ServerFields.parse(fields, templates);
-    List<String> operations = fields.items(Field.OPERATIONS.key(), YamlFields::text);
+    Optional<SqlFields> sql =
+        fields.optional(Field.SQL.key(), yaml -> sql(yaml, fields, templates));
     return new Recipe(
         file,
         Inheritance.base(fields),
@@ -102,18 +114,21 @@ final class SystemFile {
         settings,
         OperatorFields.parse(fields, templates, settings),
         server,
-        Operations.of(operations.isEmpty() ? server.http().operations() : operations),
+        operations(fields, server),
         new Preparation(
             fields.map(Field.NEEDS.key(), YamlFields::text),
             fields.optional(Field.VENDOR_SDK.key(), yaml -> constant(VendoredSdk.class, yaml)),
-            templates.items(fields, Field.MAVEN),
+            Stream.concat(
+                    templates.items(fields, Field.MAVEN).stream(),
+                    sql.flatMap(SqlFields::library).stream())
+                .toList(),
             plain.optional(fields, Field.BUILD),
             fields.optional(Field.COVERAGE.key(), yaml -> CoverageTool.parse(yaml, templates))),
         library,
         fields.optional(Field.ADAPTER_FUNCTIONS.key(), AdapterFunctions::parse),
         templates.optional(fields, Field.START),
         templates.optional(fields, Field.SIMULATE),
-        fields.optional(Field.CLIENT.key(), yaml -> client(yaml, fields, templates)),
+        fields.optional(Field.CLIENT.key(), yaml -> client(yaml, fields, templates)).or(() -> sql),
         fields.optional(
             Field.JAVA.key(),
             yaml -> JavaCode.parse(YamlFields.text(yaml), file.resolveSibling(""))),
@@ -156,7 +171,7 @@ final class SystemFile {
         throw name.error(
             "'driver: jvm' requires a 'start' that runs 'java' directly; use 'driver: binary'");
       }
-      for (Field field : List.of(Field.CLIENT, Field.INIT)) {
+      for (Field field : List.of(Field.CLIENT, Field.SQL, Field.INIT)) {
         if (has(fields, field)) {
           throw fields
               .required(field.key())
@@ -165,6 +180,24 @@ final class SystemFile {
       }
     }
     return driver;
+  }
+
+  private static Operations operations(YamlFields fields, ServerFields server) {
+    List<String> listed = fields.items(Field.OPERATIONS.key(), YamlFields::text);
+    List<String> implied = has(fields, Field.SQL) ? SqlMapping.MODELS : server.http().operations();
+    return Operations.of(listed.isEmpty() ? implied : listed);
+  }
+
+  private static SqlFields sql(Yaml yaml, YamlFields fields, TemplateParser templates) {
+    if (Stream.of(Field.CLIENT, Field.GATEWAY, Field.HTTP, Field.ADMIN, Field.SIMULATE)
+        .anyMatch(field -> has(fields, field))) {
+      throw yaml.error(
+          "'sql' is the only client: omit 'client', 'gateway', 'http', 'admin' and 'simulate'");
+    }
+    if (!has(fields, Field.LEVEL)) {
+      throw yaml.error("'sql' requires the 'level' that the database promises");
+    }
+    return SqlFields.parse(yaml, templates);
   }
 
   private static String defaultWorkload(Operations operations) {
@@ -203,7 +236,7 @@ final class SystemFile {
     if (has(fields, Field.GATEWAY) || has(fields, Field.ADMIN)) {
       throw yaml.error("'client' replaces the line protocol: omit 'gateway' and 'admin'");
     }
-    JavaClient client = JavaClient.parse(yaml, templates);
+    JavaClient client = JavaClient.Named.parse(yaml, templates);
     if (!client.classPath().isEmpty() && !has(fields, Field.START) && !has(fields, Field.COMPOSE)) {
       throw yaml.error("a client with a 'classpath' requires 'start'");
     }

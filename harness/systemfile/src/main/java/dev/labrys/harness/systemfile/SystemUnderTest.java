@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.LogPatterns;
@@ -10,6 +11,7 @@ import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.VariedSetting;
+import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.container.ComposeSpec;
@@ -34,8 +36,9 @@ import java.util.stream.Stream;
 /// [Workspace] builds it.
 ///
 /// Methods take the settings that were chosen, and apply the defaults. They throw
-/// [dev.labrys.cluster.config.InvalidInputException] if these are invalid or conflict.
+/// [InvalidInputException] if these are invalid or conflict.
 ///
+/// @param promise the field `level`
 /// @param framing how proxies split peer traffic into messages; empty if that is unknown
 /// @param reportedFindings the findings that have a report, as the entries of a `known` list
 /// @param lab the tree of the MIT labs for which the file was generated, if any
@@ -44,6 +47,7 @@ public record SystemUnderTest(
     String description,
     DeclaredSettings settings,
     ElectionTimeout timeout,
+    Optional<Template> promise,
     Tuning tuning,
     String defaultWorkload,
     String defaultFaults,
@@ -141,6 +145,15 @@ public record SystemUnderTest(
   /// Returns the maximum election timeout.
   public Duration electionTimeout(Settings chosen) {
     return timeout.with(resolve(chosen));
+  }
+
+  /// Returns the level that the system promises; empty for linearizability.
+  public Optional<Level> level(Settings chosen) {
+    try {
+      return promise.map(name -> Level.parse(name.text(Template.values(resolve(chosen)))));
+    } catch (IllegalArgumentException e) {
+      throw new InvalidInputException(e);
+    }
   }
 
   /// Returns the Compose file that sets up the nodes, if there is one.

@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
@@ -114,6 +115,13 @@ record Template(List<String> words) {
   /// Substitutes the placeholders and joins the words with spaces.
   String text(Map<String, List<String>> values) {
     return String.join(" ", fill(values));
+  }
+
+  /// Adds the placeholders of an address and of its parts.
+  static void put(Map<String, List<String>> values, String name, Address address) {
+    values.put(name, List.of(address.toString()));
+    values.put(name + "-host", List.of(address.host()));
+    values.put(name + "-port", List.of(Integer.toString(address.port())));
   }
 
   /// Returns the placeholders of `settings`.

@@ -143,6 +143,7 @@ final class LayeringTest {
                   "com.fasterxml.jackson.."),
               may("cluster.machine", "cluster", "history"),
               may("cluster.running", "cluster"),
+              may("cluster.sql", "cluster", "history", "history.record"),
               may("cluster.process", "cluster", "cluster.machine"),
               may(
                   "cluster.container",
@@ -159,6 +160,7 @@ final class LayeringTest {
                   "checker",
                   "cluster",
                   "cluster.keyvalue.http",
+                  "cluster.sql",
                   "cluster.process",
                   "workload",
                   "com.fasterxml.jackson..",

@@ -1,7 +1,10 @@
 package dev.labrys.checker.run.consistency;
 
 import dev.labrys.checker.Checker;
+import dev.labrys.checker.LevelChecker;
+import dev.labrys.checker.LevelVerdict;
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.isolation.Witness;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.checker.result.Violation;
@@ -10,11 +13,15 @@ import dev.labrys.history.Operation;
 import dev.labrys.history.record.RunHistory;
 import dev.labrys.history.record.RunRecord;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
-/// Checks the operations of a model for linearizability, and classifies a counterexample.
+/// Checks the operations of a model for linearizability or a weaker level, and classifies a
+/// counterexample.
 public final class Consistency {
   private final IntFunction<String> contactedNodes;
 
@@ -46,6 +53,41 @@ public final class Consistency {
       results.add(new CheckResult.Checked(checked, Optional.empty()));
     }
     return results;
+  }
+
+  /// Checks those operations for a level. A lost write is a violation even if the level allows it,
+  /// as serializability does by ordering that write after all reads.
+  public static List<CheckResult> check(RunRecord record, String model, LevelChecker checker) {
+    History part = record.history().of(model);
+    LevelVerdict verdict =
+        model.equals("register") ? checker.checkRegisters(part) : checker.checkLists(part);
+    String property = verdict.required() + " " + model;
+    Consistency consistency = new Consistency(record.history()::contactedNode);
+    return Stream.concat(
+            new LostWrites(record, model)
+                .inHistory().stream().limit(1).map(lost -> consistency.result(property, lost)),
+            Stream.of(
+                new CheckResult.Leveled(
+                    property,
+                    verdict,
+                    verdict.witness().map(witness -> consistency.violation(verdict, witness)))))
+        .toList();
+  }
+
+  private Violation violation(LevelVerdict verdict, Witness witness) {
+    Operation last =
+        Collections.max(
+            witness.operations(),
+            Comparator.comparingLong(each -> each.isOk() ? each.returnTime() : each.callTime()));
+    String node = contactedNodes.apply(last.index());
+    return new Violation(
+        witness.name(),
+        Violation.Kind.GUARANTEE,
+        node.isEmpty() ? List.of() : List.of(node),
+        last.isOk() ? last.returnTime() : last.callTime(),
+        "%s, which violates %s\n%s"
+            .formatted(
+                witness.description(), verdict.required(), String.join("\n", witness.sentences())));
   }
 
   /// Classifies a counterexample. The checker stops at the first contradiction, so a lost write

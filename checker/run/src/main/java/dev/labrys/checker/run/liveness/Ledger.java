@@ -146,8 +146,7 @@ final class Ledger {
     // Other models rightly refuse some keys, such as a lease that has expired.
     if (!OperationEffects.isLocking(request.function())
         && setup.checks().stream()
-            .anyMatch(
-                check -> check.isLinearizability() && check.model().equals(request.model()))) {
+            .anyMatch(check -> check.hasModel() && check.model().equals(request.model()))) {
       Obligation key =
           new Obligation(kind, node, "key " + request.key().brief() + " of " + request.model());
       boolean isAttempt =

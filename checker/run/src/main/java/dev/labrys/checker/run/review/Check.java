@@ -1,5 +1,6 @@
 package dev.labrys.checker.run.review;
 
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.model.Model;
 import dev.labrys.history.PublicApi;
 
@@ -28,5 +29,11 @@ public interface Check {
   /// Returns the check that the history is linearizable with respect to `model`.
   static Check linearizable(Model<?> model) {
     return new Linearizable("linearizable", model);
+  }
+
+  /// Returns the check that a history of the model `list-append` or `register` has a level, and
+  /// that no acknowledged write was lost.
+  static Check atLevel(Level level) {
+    return new AtLevel(level);
   }
 }

@@ -40,7 +40,7 @@ public record Examination(RunRecord record, String model, Check check, SearchBud
   private static final Duration GRACE = Duration.ofSeconds(2);
 
   public List<CheckResult> results() {
-    if (check instanceof Linearizable linearizable && linearizable.isBuiltIn()) {
+    if (check instanceof AtLevel || (check instanceof Linearizable search && search.isBuiltIn())) {
       return examine();
     }
     FutureTask<List<CheckResult>> task = new FutureTask<>(this::examineWithControl);

@@ -1,8 +1,10 @@
 package dev.labrys.checker.run.review;
 
 import dev.labrys.checker.Checkers;
+import dev.labrys.checker.LevelChecker;
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Rule;
 import dev.labrys.checker.result.Violation;
@@ -212,6 +214,10 @@ public final class Review {
       searches.addAll(
           Consistency.check(record, model, Checkers.named(check.checker(), check.model(), budget)));
     }
+  }
+
+  void requireLevel(Level level) {
+    searches.addAll(Consistency.check(record, model, new LevelChecker(level, budget)));
   }
 
   /// Returns whether the check has objected to the history.
