@@ -137,7 +137,7 @@ public record ClusterSelection(
     return new ClusterPlan(
             tested,
             deployment.orElse(image.isEmpty() ? fallback : Deployment.CONTAINERS),
-            nodes.orElse(tested.value().fixedNodes().map(List::size).orElse(defaultNodes)),
+            nodes.orElse(tested.value().sizeNearestTo(defaultNodes)),
             tested
                 .value()
                 .settings()

@@ -432,7 +432,9 @@ public enum Field {
       LIST,
       "Settings that depend on each other: if `--set` pins one, none is varied."),
   CLUSTER_SIZES(
-      "cluster-sizes", LIST, "Restricts the numbers of nodes, each from 1 to 9: `[3, 5]`."),
+      "cluster-sizes",
+      LIST,
+      "The numbers of nodes in hunts and by default, each from 1 to 9: `[3, 5]`."),
   TOLERATES(
       "tolerates",
       RULES.among(Tolerance.class),

@@ -23,6 +23,7 @@ import dev.labrys.simulator.api.InProcessFactory;
 import dev.labrys.simulator.jvm.JavaCommand;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -254,6 +255,13 @@ public record SystemUnderTest(
   /// Returns the numbers of nodes that hunts draw from; empty if any number is supported.
   public List<Integer> clusterSizes() {
     return fixedNodes().map(nodes -> List.of(nodes.size())).orElse(hunts.sizes());
+  }
+
+  /// Returns the supported number of nodes that is nearest to `preferred`.
+  public int sizeNearestTo(int preferred) {
+    return clusterSizes().stream()
+        .min(Comparator.comparingInt(size -> Math.abs(size - preferred)))
+        .orElse(preferred);
   }
 
   /// Returns the names of the nodes, if the system prescribes them.
