@@ -85,12 +85,12 @@ record DesiredState(
   }
 
   /// Returns the size of the largest fully connected group of healthy nodes.
-  int untouched() {
+  int untouched(List<NodeId> among) {
     List<NodeId> healthy =
         nodes.entrySet().stream()
             .filter(node -> node.getValue().equals(Node.DEFAULT) && members.contains(node.getKey()))
             .map(Map.Entry::getKey)
-            .filter(node -> !links.containsKey(DirectedLink.toNode(node)))
+            .filter(node -> among.contains(node) && !links.containsKey(DirectedLink.toNode(node)))
             .toList();
     return untouched(healthy, List.of());
   }

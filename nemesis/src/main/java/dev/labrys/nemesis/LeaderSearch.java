@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// in for the leader.
 final class LeaderSearch {
   private final Cluster cluster;
+  private final GroupTargets groups;
   private final Supplier<NodeId> random;
 
   /// Whether any node has ever reported its status.
@@ -18,13 +19,20 @@ final class LeaderSearch {
   private @Nullable NodeId assumed;
 
   /// @param random draws a node
-  LeaderSearch(Cluster cluster, Supplier<NodeId> random) {
+  LeaderSearch(Cluster cluster, GroupTargets groups, Supplier<NodeId> random) {
+    this.groups = groups;
     this.cluster = cluster;
     this.random = random;
   }
 
-  /// Returns the node that claims to be the leader. This method is thread-safe.
+  boolean hasSeenStatus() {
+    return hasSeenStatus;
+  }
+
+  /// Returns the node that claims to be the leader, and finds those of all groups. This method is
+  /// thread-safe.
   Optional<NodeId> find() {
+    groups.refresh();
     hasSeenStatus =
         hasSeenStatus
             || cluster.nodes().stream().anyMatch(node -> cluster.status(node).isPresent());

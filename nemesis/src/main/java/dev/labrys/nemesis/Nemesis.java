@@ -71,6 +71,7 @@ public final class Nemesis {
   private final BitSet recorded = new BitSet();
 
   private final TargetResolver targets;
+  private final GroupTargets groups;
   private final LeaderSearch leaders;
   private final AdminLog adminLog;
   private final Reconciler reconciler;
@@ -113,7 +114,8 @@ public final class Nemesis {
     this.recorder = recorder;
     this.listener = listener;
     this.targets = new TargetResolver(nodes, random);
-    this.leaders = new LeaderSearch(cluster, targets::any);
+    this.groups = new GroupTargets(cluster, targets);
+    this.leaders = new LeaderSearch(cluster, groups, targets::any);
     this.adminLog = new AdminLog(timeline, recorder);
     this.reconciler =
         new Reconciler(cluster, nodes, timeline, new EvidenceRecorder(cluster, recorder), adminLog);
@@ -242,7 +244,7 @@ public final class Nemesis {
             .toList();
     if (!unsupported.isEmpty()) {
       report(entry, FaultPhase.MISSED, fault, String.join("; ", unsupported));
-    } else if (fault.needsLeader()) {
+    } else if (fault.needsLeader() || groups.concerns(fault)) {
       // No other node can stand in for the leader in a transfer.
       boolean asksLeader = fault.needs().contains(Capability.TRANSFER_LEADERSHIP);
       AtomicReference<Optional<NodeId>> leader = new AtomicReference<>(Optional.empty());
@@ -266,7 +268,7 @@ public final class Nemesis {
       return;
     }
     try {
-      Fault fault = targets.resolve(planned, leader);
+      Fault fault = targets.resolve(groups.narrow(planned, leaders.hasSeenStatus()), leader);
       for (NodeId named : fault.nodes()) {
         if (!cluster.nodes().contains(named)) {
           throw new MissedException(
@@ -361,11 +363,8 @@ public final class Nemesis {
     if (combined.members().isEmpty()) {
       throw new MissedException("no member would be left");
     }
-    if (cluster.constraints().minUntouched() > 0
-        && untouchedWith(all) < cluster.constraints().minUntouched()) {
-      throw new MissedException(
-          "together with the other faults, it would leave fewer than %d healthy nodes"
-              .formatted(cluster.constraints().minUntouched()));
+    if (cluster.constraints().minUntouched() > 0) {
+      requireQuorums(all);
     }
     inForce.put(entry, fault);
     report(entry, FaultPhase.BEGINS, fault, "");
@@ -389,13 +388,12 @@ public final class Nemesis {
             other.kind() == fault.kind() && !Collections.disjoint(other.nodes(), fault.nodes()));
   }
 
-  /// Returns the number of nodes that are affected neither by `faults` nor by faults that are not
-  /// fully healed.
-  private int untouchedWith(List<Fault> faults) {
+  /// Requires enough nodes that are affected neither by `faults` nor by those not fully healed.
+  private void requireQuorums(List<Fault> faults) throws MissedException {
     List<Fault> lasting = new ArrayList<>(faults);
     healing.values().forEach(other -> lasting.add(other.fault()));
     lasting.addAll(unhealed.values());
-    return DesiredState.of(nodes, lasting).untouched();
+    groups.requireQuorums(DesiredState.of(nodes, lasting));
   }
 
   private void afterInjection(int entry, Fault fault, List<String> failures) {

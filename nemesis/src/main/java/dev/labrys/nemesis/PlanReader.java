@@ -270,6 +270,7 @@ final class PlanReader {
   private static boolean isMinority(Target target) {
     return switch (target) {
       case Target.Role role -> MINORITIES.contains(role);
+      case Target.Scoped(Target.Role role, String _) -> MINORITIES.contains(role);
       case Target.Named _ -> true;
       case Target.Drawn(List<Target.Choice> choices) ->
           choices.stream().allMatch(choice -> isMinority(choice.target()));

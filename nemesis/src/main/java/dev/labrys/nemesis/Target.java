@@ -1,5 +1,6 @@
 package dev.labrys.nemesis;
 
+import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.InvalidInputException;
 import java.util.Arrays;
@@ -32,6 +33,21 @@ public sealed interface Target {
     @Override
     public String toString() {
       return FaultOption.word(this);
+    }
+  }
+
+  /// Nodes within one role, group or family of groups: `leader@quorum`.
+  record Scoped(Role role, String scope) implements Target {
+    public Scoped {
+      if (role == Role.ACTOR || role == Role.PEER || !Topology.isGroupName(scope)) {
+        throw new InvalidInputException(
+            "expected a target such as one@ROLE or leader@GROUP, not \"%s@%s\"".formatted(role, scope));
+      }
+    }
+
+    @Override
+    public String toString() {
+      return role + "@" + scope;
     }
   }
 
@@ -104,6 +120,15 @@ public sealed interface Target {
     return this instanceof Named(SortedSet<NodeId> nodes) ? nodes : Collections.emptySortedSet();
   }
 
+  /// Returns the roles and groups to which this target refers.
+  default List<String> scopes() {
+    return switch (this) {
+      case Scoped(Role _, String scope) -> List.of(scope);
+      case Drawn(List<Choice> choices) -> choices.stream().flatMap(choice -> choice.target().scopes().stream()).toList();
+      case Role _, Named _ -> List.of();
+    };
+  }
+
   static Target of(Collection<NodeId> nodes) {
     return new Named(new TreeSet<>(nodes));
   }
@@ -128,6 +153,9 @@ public sealed interface Target {
     for (Role role : Role.values()) {
       if (role.toString().equals(text)) {
         return role;
+      }
+      if (text.startsWith(role + "@")) {
+        return new Scoped(role, text.substring(text.indexOf('@') + 1));
       }
     }
     TreeSet<NodeId> nodes = new TreeSet<>();

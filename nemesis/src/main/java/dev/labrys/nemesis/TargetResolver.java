@@ -44,6 +44,7 @@ final class TargetResolver {
                 true;
             case ONE, MINORITY, MAJORITY, ALL, ACTOR, PEER -> false;
           };
+      case Target.Scoped(Target.Role role, String _) -> needsLeader(role);
       case Target.Named _ -> false;
       case Target.Drawn(List<Target.Choice> choices) ->
           choices.stream().anyMatch(choice -> needsLeader(choice.target()));
@@ -66,6 +67,7 @@ final class TargetResolver {
   private static int maxAffected(Target target, int nodes) {
     return switch (target) {
       case Target.Named(SortedSet<NodeId> named) -> named.size();
+      case Target.Scoped(Target.Role role, String _) -> maxAffected(role, nodes);
       case Target.Drawn(List<Target.Choice> choices) ->
           choices.stream().mapToInt(choice -> maxAffected(choice.target(), nodes)).max().orElse(0);
       case Target.Role role ->
@@ -121,11 +123,12 @@ final class TargetResolver {
     return switch (target) {
       case Target.Named(SortedSet<NodeId> named) -> named;
       case Target.Role role -> pick(role, leader);
+      case Target.Scoped _ -> throw new MissedException("this cluster reports no roles or groups");
       case Target.Drawn(List<Target.Choice> choices) -> pick(draw(choices), leader);
     };
   }
 
-  private Target draw(List<Target.Choice> choices) {
+  Target draw(List<Target.Choice> choices) {
     int drawn = random.nextInt(choices.stream().mapToInt(Target.Choice::weight).sum());
     int next = 0;
     while (drawn >= choices.get(next).weight()) {
@@ -135,7 +138,13 @@ final class TargetResolver {
     return choices.get(next).target();
   }
 
-  private Collection<NodeId> pick(Target.Role role, Optional<NodeId> leader)
+  /// Returns a resolver for some of the nodes, which shares the random numbers of this one.
+  TargetResolver among(List<NodeId> members) {
+    return new TargetResolver(members, random);
+  }
+
+  /// Returns the nodes of a role, the leader first if it includes the leader.
+  List<NodeId> pick(Target.Role role, Optional<NodeId> leader)
       throws MissedException {
     int majority = nodes.size() / 2 + 1;
     return switch (role) {

@@ -53,11 +53,11 @@ final class DesiredStateTest {
 
   @Test
   void countsUnaffectedNodes() {
-    assertThat(desired().untouched()).isEqualTo(3);
-    assertThat(desired("pause:target=n1").untouched()).isEqualTo(2);
-    assertThat(desired("isolate:target=n1").untouched()).isEqualTo(2);
-    assertThat(desired("isolate:target=n1", "kill:target=n1").untouched()).isEqualTo(2);
-    assertThat(desired("isolate:target=n1", "kill:target=n2").untouched()).isEqualTo(1);
+    assertThat(desired().untouched(NODES)).isEqualTo(3);
+    assertThat(desired("pause:target=n1").untouched(NODES)).isEqualTo(2);
+    assertThat(desired("isolate:target=n1").untouched(NODES)).isEqualTo(2);
+    assertThat(desired("isolate:target=n1", "kill:target=n1").untouched(NODES)).isEqualTo(2);
+    assertThat(desired("isolate:target=n1", "kill:target=n2").untouched(NODES)).isEqualTo(1);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.labrys.cluster;
 
+import java.time.Duration;
+import java.util.Map;
 import dev.labrys.history.PublicApi;
 import dev.labrys.history.record.NodeStatus;
 import java.util.Optional;
@@ -25,6 +27,14 @@ public interface ClientFactory {
   /// Returns the status of a node; empty if it does not report one in time. A node that reports
   /// none for a whole recovery bound is stuck, so allow for the slowest reply of a healthy one.
   default Optional<NodeStatus> status(Address node, SystemSettings settings) {
+    return Optional.empty();
+  }
+
+  /// Returns the status of a node in each of its groups, if the system file sets `group-status`;
+  /// empty if it does not answer in time. A name has letters, digits, `_`, `-` and `.`.
+  ///
+  /// @param role the role of the node; empty if the system has none
+  default Optional<Map<String, NodeStatus>> groups(Address node, String role, Duration timeout) {
     return Optional.empty();
   }
 }

@@ -1,5 +1,7 @@
 package dev.labrys.cluster;
 
+import java.util.SortedMap;
+import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
@@ -75,6 +77,23 @@ public interface Cluster extends Extensible, AutoCloseable {
 
   /// Returns the status that `node` reports; empty if the request times out or is not supported.
   Optional<NodeStatus> status(NodeId node);
+
+  /// Returns the roles of the nodes, and the rules of their groups.
+  default Topology topology() {
+    return Topology.NONE;
+  }
+
+  /// Returns the nodes to which clients connect.
+  default List<NodeId> servingNodes() {
+    Topology topology = topology();
+    return nodes().stream().filter(node -> topology.servesClients(node.name())).toList();
+  }
+
+  /// Returns the status of `node` in each of its groups; empty if the request times out or is not
+  /// supported.
+  default Optional<SortedMap<String, NodeStatus>> groups(NodeId node, Duration timeout) {
+    return Optional.empty();
+  }
 
   /// Returns the leader. If several nodes claim leadership, returns the one with the highest term.
   default Optional<NodeId> leader() {

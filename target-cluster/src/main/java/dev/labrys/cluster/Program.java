@@ -1,5 +1,7 @@
 package dev.labrys.cluster;
 
+import java.util.SortedMap;
+import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.ReplicaHash;
@@ -83,6 +85,16 @@ public interface Program extends Extensible {
 
   /// Returns the status that a node reports; empty if the request times out or is not supported.
   default Optional<NodeStatus> status(Runbook.Node node, Duration timeout) {
+    return Optional.empty();
+  }
+
+  /// Returns the roles of the nodes of a cluster, and the rules of their groups.
+  default Topology topology(List<NodeId> nodes) {
+    return Topology.NONE;
+  }
+
+  /// See [Cluster#groups].
+  default Optional<SortedMap<String, NodeStatus>> groups(Runbook.Node node, Duration timeout) {
     return Optional.empty();
   }
 
@@ -210,7 +222,7 @@ public interface Program extends Extensible {
     Set<Path> hostPaths();
 
     /// Returns how to tell that a node is ready, if something else has launched it.
-    Readiness readiness();
+    Readiness readiness(NodeId node);
 
     /// Returns the command of the gateway to run beside a simulated node, if clients need one.
     Optional<List<String>> gateway(NodeSetup setup, Address listen);

@@ -1,5 +1,7 @@
 package dev.labrys.cluster;
 
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.record.FaultEffect;
@@ -85,9 +87,9 @@ public record Runbook(
       return true;
     }
 
-    /// Returns the last line that contains `pattern` in the node's output since its last start.
-    /// Every call must pass the same pattern.
-    default Optional<String> lastLine(Pattern pattern) throws IOException {
+    /// Returns the last line about each topic, among those that contain `pattern` in the node's
+    /// output since its last start. Every call must pass the same arguments.
+    default Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic) throws IOException {
       throw new IOException("can't follow the log of " + id());
     }
   }
@@ -129,7 +131,12 @@ public record Runbook(
   /// A task that must succeed on one node, or on each.
   ///
   /// @param name identifies it in messages
-  public record Step(String name, Task task, boolean isOnEachNode) {}
+  /// @param isEligible selects the nodes on which it may be performed
+  public record Step(String name, Task task, boolean isOnEachNode, Predicate<NodeId> isEligible) {
+    public Step(String name, Task task, boolean isOnEachNode) {
+      this(name, task, isOnEachNode, _ -> true);
+    }
+  }
 
   /// A command that serves as a fault.
   public record Command(Declaration declared, Task task, Optional<Task> undo) {}
@@ -230,12 +237,13 @@ public record Runbook(
   public void perform(List<Step> steps, List<Node> nodes) throws IOException {
     long deadline = nodes.getFirst().ticker().nanos() + timeout().toNanos();
     for (Step step : steps) {
-      if (step.isOnEachNode()) {
-        for (Node node : nodes) {
+      List<Node> eligible = nodes.stream().filter(node -> step.isEligible().test(node.id())).toList();
+      if (step.isOnEachNode() || eligible.isEmpty()) {
+        for (Node node : eligible) {
           performOnAny(step, List.of(node), deadline);
         }
       } else {
-        performOnAny(step, nodes, deadline);
+        performOnAny(step, eligible, deadline);
       }
     }
   }

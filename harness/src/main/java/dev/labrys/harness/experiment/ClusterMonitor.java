@@ -1,5 +1,7 @@
 package dev.labrys.harness.experiment;
 
+import dev.labrys.cluster.Program;
+import java.util.SortedMap;
 import dev.labrys.checker.run.crash.CrashPatterns;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
@@ -46,6 +48,7 @@ final class ClusterMonitor implements AutoCloseable {
     private long searchedNanos;
 
     private volatile boolean hasHash;
+    private volatile Optional<SortedMap<String, NodeStatus>> groups = Optional.empty();
   }
 
   /// @param timeouts returns the timeout for a node that needs a longer one than the default
@@ -126,6 +129,7 @@ final class ClusterMonitor implements AutoCloseable {
 
   private void observe(NodeId node) {
     Optional<NodeStatus> status = Optional.empty();
+    Optional<SortedMap<String, NodeStatus>> groups = Optional.empty();
     NodeState state = NodeState.RUNNING;
     try {
       Optional<Duration> timeout = timeouts.apply(node);
@@ -133,6 +137,9 @@ final class ClusterMonitor implements AutoCloseable {
           timeout.isPresent() && cluster instanceof Cluster.Addressable servers
               ? servers.status(node, timeout.get())
               : cluster.status(node);
+      if (recorder.events().groups().topology().reportsGroups()) {
+        groups = cluster.groups(node, timeout.orElse(Program.STATUS_TIMEOUT));
+      }
       // An exit must precede the status of the next process in the record.
       recordFailures(node);
       state = cluster.state(node);
@@ -140,6 +147,10 @@ final class ClusterMonitor implements AutoCloseable {
       // The node's machine is unreachable.
     }
     watch(node).hasHash = status.filter(reported -> reported.hash().isPresent()).isPresent();
+    if (!groups.equals(watch(node).groups)) {
+      watch(node).groups = groups;
+      recorder.record(new Entry.GroupsReported(node.name(), groups));
+    }
     recorder.record(new Entry.Polled(node.name(), state, status));
   }
 
@@ -178,6 +189,17 @@ final class ClusterMonitor implements AutoCloseable {
   String leader() {
     RunEvents events = recorder.events();
     List<String> nodes = events.setup().nodes();
+    if (nodes.stream().noneMatch(events::hasReportedStatus) && nodes.stream().anyMatch(events.groups()::hasReported)) {
+      long led =
+          watches.values().stream()
+              .flatMap(watch -> watch.groups.stream())
+              .flatMap(groups -> groups.entrySet().stream())
+              .filter(group -> group.getValue().isLeader())
+              .map(Map.Entry::getKey)
+              .distinct()
+              .count();
+      return "%d of %d groups have a leader".formatted(led, events.leadershipsByGroup().size());
+    }
     return nodes.stream()
         .flatMap(node -> events.current(node).stream())
         .filter(NodePeriod::isLeader)

@@ -1,5 +1,11 @@
 package dev.labrys.harness.experiment;
 
+import dev.labrys.cluster.NodeId;
+import java.util.Objects;
+import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.ImageRecipe;
@@ -25,7 +31,7 @@ record ContainerDriver(ClusterPlan plan, Workspace workspace) implements RealDri
   @Override
   public void check() {
     Program _ = program();
-    ImageRecipe _ = recipe();
+    plan.nodeNames().forEach(node -> recipe(node, Optional.empty()));
   }
 
   @Override
@@ -46,25 +52,38 @@ record ContainerDriver(ClusterPlan plan, Workspace workspace) implements RealDri
       throws IOException {
     Engine engine = Engine.find();
     ImageBuild images = new ImageBuild(engine);
-    Image image = images.ensure(recipe());
-    Optional<Release> target = plan.targetRelease();
-    Image other =
-        target.isEmpty()
-            ? image
-            : images.ensure(workspace.image(plan.tested(), plan.systemSettings(), target.get()));
+    Map<ImageRecipe, Image> built = new LinkedHashMap<>();
+    Set<String> identities = new LinkedHashSet<>();
+    for (Optional<Release> release : List.of(Optional.<Release>empty(), plan.targetRelease())) {
+      for (NodeId node : plan.nodeNames()) {
+        ImageRecipe recipe = recipe(node, release);
+        if (!built.containsKey(recipe)) {
+          Image image = images.ensure(recipe);
+          built.put(recipe, image);
+          if (release.isEmpty()) {
+            images.identify(recipe, image).ifPresent(identities::add);
+          }
+        }
+      }
+    }
     Program program = program();
     ClusterOptions options =
-        ClusterOptions.of(folder.nodes(), plan.nodes()).providing(NodeProvision.forAll(needs));
+        ClusterOptions.of(folder.nodes(), plan.nodeNames()).providing(NodeProvision.forAll(needs));
     return StartedCluster.start(
         plan,
         seed,
         program,
-        images.identify(recipe(), image),
-        links -> ContainerCluster.start(engine, image, other, options.withLinks(links), program));
+        identities.stream().reduce((first, second) -> first + " and " + second),
+        links ->
+            ContainerCluster.start(
+                engine,
+                (node, release) -> Objects.requireNonNull(built.get(recipe(node, Optional.of(release)))),
+                options.withLinks(links),
+                program));
   }
 
-  private ImageRecipe recipe() {
-    return workspace.image(plan.tested(), plan.systemSettings());
+  private ImageRecipe recipe(NodeId node, Optional<Release> release) {
+    return workspace.image(plan.tested(), plan.systemSettings(), node, release);
   }
 
   private Program program() {

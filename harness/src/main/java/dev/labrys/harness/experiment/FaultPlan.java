@@ -1,5 +1,6 @@
 package dev.labrys.harness.experiment;
 
+import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
@@ -168,7 +169,17 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
             "%s: the cluster has only the nodes %s; other targets are %s"
                 .formatted(fault, nodes, Target.roles()));
       }
+      fault.find(FaultOption.TARGET).ifPresent(target -> requireScopes(target, experiment.cluster().topology()));
     }
+  }
+
+  /// The names of groups are not known before the nodes report them.
+  private static void requireScopes(Target target, Topology topology) {
+    List<String> roles = topology.roles().stream().map(Topology.Role::name).toList();
+    InvalidInputException.require(
+        topology.reportsGroups() || roles.containsAll(target.scopes()),
+        "target=%s: this cluster reports no groups, and has %s"
+            .formatted(target, roles.isEmpty() ? "no roles" : "the roles " + roles));
   }
 
   private static void requireCommands(Plan plan, ClusterPlan cluster) {

@@ -163,9 +163,9 @@ final class LivenessProbe {
     return watch.violation();
   }
 
-  /// See [LivenessWatch#awaitsLateRecovery].
-  boolean awaitsLateRecovery() {
-    return watch.awaitsLateRecovery();
+  /// See [LivenessWatch#isStuck].
+  boolean isStuck() {
+    return watch.isStuck();
   }
 
   /// Returns whether the cluster has recovered, and enough operations have succeeded for a verdict.

@@ -1,5 +1,6 @@
 package dev.labrys.harness.experiment;
 
+import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Program;
@@ -44,7 +45,7 @@ record ProcessDriver(ClusterPlan plan, Workspace workspace) implements RealDrive
             ? ProcessOptions.Network.NAMESPACES
             : ProcessOptions.Network.LOOPBACK;
     ProcessOptions options =
-        ProcessOptions.of(folder.nodes(), plan.nodes())
+        ProcessOptions.of(ClusterOptions.of(folder.nodes(), plan.nodeNames()))
             .in(network)
             .providing(NodeProvision.forAll(needs));
     return StartedCluster.start(

@@ -1,5 +1,8 @@
 package dev.labrys.harness.experiment;
 
+import dev.labrys.history.record.Groups;
+import java.util.HashMap;
+import java.util.Map;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.crash.CrashPatterns;
 import dev.labrys.checker.run.crash.Crashes;
@@ -221,11 +224,17 @@ final class RealRun {
           || (!hasStatus && elapsed > STATUS_TIMEOUT.toNanos())) {
         return;
       }
+      Map<String, Boolean> isLed = new HashMap<>();
       for (NodeId node : cluster.nodes()) {
         Optional<NodeStatus> status = cluster.status(node);
         hasStatus |= status.isPresent();
         hasLeader |= status.filter(NodeStatus::isLeader).isPresent();
+        cluster
+            .groups(node, Program.STATUS_TIMEOUT)
+            .ifPresent(all -> all.forEach((group, own) -> isLed.merge(group, own.isLeader(), Boolean::logicalOr)));
       }
+      hasStatus |= !isLed.isEmpty();
+      hasLeader = isLed.isEmpty() ? hasLeader : !isLed.containsValue(false);
       // Not Await.until: the timeout depends on whether any node reports its status.
       Thread.sleep(POLL_INTERVAL);
     }
@@ -344,6 +353,11 @@ final class RealRun {
     if (experiment.cluster().tested().reportsStatus() && experiment.cluster().running().isEmpty()) {
       recorder.record(
           new Entry.ReportsDeclared("status", silent.size() < experiment.cluster().nodes()));
+    }
+    Groups groups = recorder.events().groups();
+    if (groups.topology().reportsGroups() && experiment.cluster().running().isEmpty()) {
+      recorder.record(
+          new Entry.ReportsDeclared("groups", recorder.events().setup().nodes().stream().anyMatch(groups::hasReported)));
     }
     if (!silent.isEmpty() && experiment.cluster().tested().reportsStatus()) {
       recorder.record(

@@ -370,8 +370,9 @@ public final class Run {
     /// Assigns nodes to clients round-robin. A client keeps its node when its process number
     /// changes.
     private List<NodeId> ownNodes() {
+      List<NodeId> serving = cluster.servingNodes();
       return IntStream.range(0, experiment.load().clients())
-          .mapToObj(client -> nodes.get(client % nodes.size()))
+          .mapToObj(client -> serving.get(client % serving.size()))
           .toList();
     }
 

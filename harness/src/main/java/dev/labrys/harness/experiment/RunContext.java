@@ -1,5 +1,6 @@
 package dev.labrys.harness.experiment;
 
+import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Settings;
@@ -110,6 +111,10 @@ public final class RunContext {
             version.orElse(""),
             settings,
             new Settings(settings).changedFrom(defaults).assignments()));
+    Topology topology = experiment.cluster().topology();
+    if (!topology.isSingleGroup()) {
+      recorder.record(new Entry.TopologyDeclared(topology));
+    }
     experiment
         .cluster()
         .tested()

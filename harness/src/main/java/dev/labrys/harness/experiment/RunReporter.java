@@ -144,10 +144,7 @@ public final class RunReporter {
                 .map(fault -> fault(fault, record.setup().nodes().size(), failures))
                 .toList(),
             present("the nodes", () -> nodes(folder, events), List.of(), failures),
-            events.leaderships().stream()
-                .map(period ->
-                    new RunReport.LeaderTerm(period.node(), period.term(), period.interval()))
-                .toList(),
+            leaderTerms(events),
             present(
                 "the outages",
                 () -> availability(record),
@@ -282,6 +279,17 @@ public final class RunReporter {
     return nodes;
   }
 
+  private static List<RunReport.LeaderTerm> leaderTerms(RunEvents events) {
+    List<RunReport.LeaderTerm> terms = new ArrayList<>();
+    events
+        .leadershipsByGroup()
+        .forEach((group, periods) ->
+            periods.forEach(period ->
+                terms.add(new RunReport.LeaderTerm(group, period.node(), period.term(), period.interval()))));
+    terms.sort(Comparator.comparingLong(term -> term.interval().fromNanos()));
+    return terms;
+  }
+
   private static List<RunReport.Series> series(RunEvents events, String node) {
     Map<Resource, List<RunReport.Point>> points = new EnumMap<>(Resource.class);
     for (Timed<Entry.ResourcesUsed> used : events.all(Entry.ResourcesUsed.class)) {
@@ -305,7 +313,7 @@ public final class RunReporter {
 
   private static RunReport.NodeHealth health(NodePeriod period) {
     return switch (period.condition()) {
-      case LEADER, FOLLOWER -> RunReport.NodeHealth.SERVING;
+      case LEADER, FOLLOWER, RESPONSIVE -> RunReport.NodeHealth.SERVING;
       case UNRESPONSIVE -> RunReport.NodeHealth.UNRESPONSIVE;
       case UNKNOWN -> RunReport.NodeHealth.UNKNOWN;
       case PAUSED -> RunReport.NodeHealth.PAUSED;

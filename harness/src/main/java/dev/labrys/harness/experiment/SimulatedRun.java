@@ -414,7 +414,7 @@ public final class SimulatedRun {
             })
         .onProbed(probe -> {
           // The steps of a library are cheap, so it gets the time to recover late.
-          if (system instanceof ServerSystem || !probe.awaitsLateRecovery()) {
+          if (system instanceof ServerSystem || probe.isStuck()) {
             probe.violation().ifPresent(outage -> endAtOutage(outage, recorder));
           }
         });

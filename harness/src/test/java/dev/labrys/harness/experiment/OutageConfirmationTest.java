@@ -49,12 +49,12 @@ final class OutageConfirmationTest {
 
   @Test
   void runContinuesUntilItsOutageHasBeenObservedWithoutStalls() throws IOException {
-    assertThat(length(false, 40) - length(false, 0)).isBetween(20L, 30L);
+    assertThat(length(false, 40) - length(false, 0)).isBetween(30L, 40L);
   }
 
   @Test
   void extensionIsLimited() throws IOException {
-    assertThat(length(false, 1_000) - length(false, 0)).isBetween(70L, 80L);
+    assertThat(length(false, 1_000) - length(false, 0)).isBetween(80L, 90L);
   }
 
   @Test

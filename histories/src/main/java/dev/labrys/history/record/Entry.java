@@ -134,6 +134,14 @@ public sealed interface Entry {
   /// @param status the reported status; empty if the node did not answer
   record Polled(String node, NodeState state, Optional<NodeStatus> status) implements Entry {}
 
+  /// The cluster has roles, or reports groups.
+  record TopologyDeclared(Topology topology) implements Entry {}
+
+  /// A node's status in each of its groups has changed. This holds for its following polls.
+  ///
+  /// @param statuses empty if the node did not answer
+  record GroupsReported(String node, Optional<SortedMap<String, NodeStatus>> statuses) implements Entry {}
+
   /// A simulated node has gained or lost the leadership. Polling would miss short terms.
   record RoleChanged(String node, boolean isLeader, long term) implements Entry {}
 

@@ -11,12 +11,18 @@ public record NodePeriod(String node, Condition condition, long term, Interval i
     LEADER,
     /// The node reports that it is not the leader.
     FOLLOWER,
+    /// The node reports only its groups.
+    RESPONSIVE,
     /// The node is running but has stopped responding.
     UNRESPONSIVE,
     /// The node is running and has never reported its status.
     UNKNOWN,
     PAUSED,
-    DOWN
+    DOWN;
+
+    static Condition of(boolean isLeader) {
+      return isLeader ? LEADER : FOLLOWER;
+    }
   }
 
   public boolean hasStatus() {

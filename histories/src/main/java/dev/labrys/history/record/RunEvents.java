@@ -1,5 +1,6 @@
 package dev.labrys.history.record;
 
+import java.util.SortedMap;
 import dev.labrys.history.Interval;
 import dev.labrys.history.record.NodePeriod.Condition;
 import java.util.ArrayList;
@@ -19,10 +20,8 @@ public final class RunEvents {
   private final List<Timed<?>> entries = new ArrayList<>();
   private final Map<Class<?>, List<Timed<?>>> entriesByType = new HashMap<>();
   private final Map<Long, RecordedFault> faults = new LinkedHashMap<>();
-  private final List<NodePeriod> periods = new ArrayList<>();
-
-  /// The position in [#periods] of each node's current period.
-  private final Map<String, Integer> currentPeriods = new HashMap<>();
+  private final NodePeriods periods = new NodePeriods();
+  private final Groups groups = new Groups();
 
   private final Set<String> nodesWithStatus = new HashSet<>();
   private Entry.Origin origin = new Entry.Origin(0, 0);
@@ -40,7 +39,9 @@ public final class RunEvents {
       case Entry.FaultChanged change -> onFault(nanos, change);
       case Entry.Polled polled -> onPoll(nanos, polled);
       case Entry.RoleChanged(String node, boolean isLeader, long term) ->
-          observe(nanos, node, role(isLeader), term);
+          periods.observe(nanos, node, Condition.of(isLeader), term);
+      case Entry.TopologyDeclared(Topology topology) -> groups.declare(topology);
+      case Entry.GroupsReported report -> groups.add(nanos, report);
       default -> {}
     }
     entries.add(timed);
@@ -73,29 +74,23 @@ public final class RunEvents {
           case STOPPED -> Condition.DOWN;
           case PAUSED -> Condition.PAUSED;
           case RUNNING ->
-              status
-                  .map(reported -> role(reported.isLeader()))
-                  .orElse(
-                      nodesWithStatus.contains(node) ? Condition.UNRESPONSIVE : Condition.UNKNOWN);
+              status.map(reported -> Condition.of(reported.isLeader())).orElseGet(() -> withoutStatus(node));
         };
-    observe(nanos, node, condition, status.map(NodeStatus::term).orElse(0L));
+    periods.observe(nanos, node, condition, status.map(NodeStatus::term).orElse(0L));
   }
 
-  private static Condition role(boolean isLeader) {
-    return isLeader ? Condition.LEADER : Condition.FOLLOWER;
-  }
-
-  private void observe(long nanos, String node, Condition condition, long term) {
-    Integer position = currentPeriods.get(node);
-    if (position != null) {
-      NodePeriod current = periods.get(position);
-      if (current.condition() == condition && current.term() == term) {
-        return;
-      }
-      periods.set(position, current.until(nanos));
+  private Condition withoutStatus(String node) {
+    if (nodesWithStatus.contains(node)) {
+      return Condition.UNRESPONSIVE;
     }
-    currentPeriods.put(node, periods.size());
-    periods.add(new NodePeriod(node, condition, term, new Interval(nanos, nanos)));
+    if (groups.isAnswering(node)) {
+      return Condition.RESPONSIVE;
+    }
+    return groups.hasReported(node) ? Condition.UNRESPONSIVE : Condition.UNKNOWN;
+  }
+
+  public Groups groups() {
+    return groups;
   }
 
   public Setup setup() {
@@ -188,11 +183,7 @@ public final class RunEvents {
 
   /// Returns the periods of all nodes, in the order in which they started.
   public synchronized List<NodePeriod> periods() {
-    List<NodePeriod> all = new ArrayList<>(periods);
-    currentPeriods
-        .values()
-        .forEach(position -> all.set(position, all.get(position).until(endNanos)));
-    return all;
+    return periods.until(endNanos);
   }
 
   /// Returns the periods in which a node claimed to be the leader.
@@ -200,9 +191,18 @@ public final class RunEvents {
     return periods().stream().filter(NodePeriod::isLeader).toList();
   }
 
+  /// Returns the [#leaderships] of each group or, if no node reports any, of [Groups#MAIN].
+  public synchronized SortedMap<String, List<NodePeriod>> leadershipsByGroup() {
+    SortedMap<String, List<NodePeriod>> all = groups.leaderships(endNanos);
+    if (all.isEmpty()) {
+      all.put(Groups.MAIN, leaderships());
+    }
+    return all;
+  }
+
   /// Returns the current period of a node, if it has been observed.
   public synchronized Optional<NodePeriod> current(String node) {
-    return Optional.ofNullable(currentPeriods.get(node)).map(periods::get);
+    return periods.current(node);
   }
 
   /// Returns whether `node` has ever reported its status.

@@ -1,5 +1,6 @@
 package dev.labrys.simulator.server;
 
+import java.util.function.UnaryOperator;
 import static dev.labrys.simulator.NodeDevices.LOOKAHEAD_NANOS;
 
 import dev.labrys.cluster.Address;
@@ -183,13 +184,13 @@ final class Server implements Node, ServerProcess.Listener {
     return tail.stream().skip(Math.max(0, tail.size() - lines)).toList();
   }
 
-  /// See [dev.labrys.cluster.Runbook.Node#lastLine].
-  Optional<String> lastLine(Pattern pattern) {
+  /// See [dev.labrys.cluster.Runbook.Node#lastLines]. A simulated server has only one topic.
+  Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic) {
     if (watched.isEmpty()) {
       watched = Optional.of(pattern);
       tail.forEach(this::watch);
     }
-    return lastWatchedLine;
+    return lastWatchedLine.map(line -> Map.of(topic.apply(line), line)).orElse(Map.of());
   }
 
   private void watch(String line) {

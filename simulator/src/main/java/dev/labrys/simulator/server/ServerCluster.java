@@ -1,5 +1,6 @@
 package dev.labrys.simulator.server;
 
+import java.util.function.UnaryOperator;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
@@ -563,8 +564,8 @@ public final class ServerCluster
     }
 
     @Override
-    public Optional<String> lastLine(Pattern pattern) {
-      return server().lastLine(pattern);
+    public Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic) {
+      return server().lastLines(pattern, topic);
     }
 
     @Override

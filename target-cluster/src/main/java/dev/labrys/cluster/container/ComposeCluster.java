@@ -156,7 +156,7 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
   private void up(String definition) throws IOException {
     compose(definition, "--no-start");
     for (NodeId id : nodes()) {
-      node(id).expectStart(program.as(Program.Portable.class).readiness());
+      node(id).expectStart(program.as(Program.Portable.class).readiness(id));
     }
     try {
       compose(definition, "--detach");
@@ -240,7 +240,7 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
 
   @Override
   protected Readiness launch(NodeId node) throws IOException {
-    node(node).startAgain(program.as(Program.Portable.class).readiness());
+    node(node).startAgain(program.as(Program.Portable.class).readiness(node));
     return CLIENT_PORT;
   }
 

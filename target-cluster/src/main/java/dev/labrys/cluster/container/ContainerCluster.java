@@ -1,5 +1,7 @@
 package dev.labrys.cluster.container;
 
+import dev.labrys.cluster.Release;
+import java.util.function.BiFunction;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.ImageRecipe;
@@ -42,8 +44,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   private static final int MAX_NODES = 200;
 
   private final Engine engine;
-  private final Image image;
-  private final Image otherImage;
+  private final BiFunction<NodeId, Release, Image> images;
   private final RunLabels run = RunLabels.begin();
   private final Capabilities capabilities;
   private final Closeable removal;
@@ -53,13 +54,11 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   /// The ports of each node, if the program needs common addresses.
   private final Map<NodeId, List<Integer>> uniquePorts = new TreeMap<>();
 
-  private ContainerCluster(
-      Engine engine, Image image, Image otherImage, ClusterOptions options, Program program)
+  private ContainerCluster(Engine engine, BiFunction<NodeId, Release, Image> images, ClusterOptions options, Program program)
       throws IOException {
     super(engine.isLocal() ? options : options.providing(Set.of()), program);
     this.engine = engine;
-    this.image = image;
-    this.otherImage = otherImage;
+    this.images = images;
     this.capabilities =
         options.links().add(ContainerCapabilities.of(engine, program, machine::capabilities));
     this.removal = new EngineResources(engine).removeOnClose(run.id());
@@ -72,19 +71,19 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   ///   output
   public static ContainerCluster start(
       Engine engine, Image image, ClusterOptions options, Program program) throws IOException {
-    return start(engine, image, image, options, program);
+    new ImageBuild(engine).ensure(new ImageRecipe.Existing(image.name()));
+    return start(engine, (_, _) -> image, options, program);
   }
 
-  /// Starts a cluster whose nodes run `otherImage` while they do not run their initial [Release].
+  /// Starts a cluster with an image for each node and [Release], all of which must exist.
   public static ContainerCluster start(
-      Engine engine, Image image, Image otherImage, ClusterOptions options, Program program)
+      Engine engine, BiFunction<NodeId, Release, Image> images, ClusterOptions options, Program program)
       throws IOException {
     if (options.nodes().size() > MAX_NODES) {
       throw new IllegalArgumentException(
           "a cluster of containers has at most %d nodes".formatted(MAX_NODES));
     }
-    new ImageBuild(engine).ensure(new ImageRecipe.Existing(image.name()));
-    ContainerCluster cluster = new ContainerCluster(engine, image, otherImage, options, program);
+    ContainerCluster cluster = new ContainerCluster(engine, images, options, program);
     try {
       cluster.allocate();
       ParallelStart.run(options.nodes(), cluster::startNode);
@@ -100,7 +99,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
     hasEventFiles =
         program.writesEvents()
             && engine.isLocal()
-            && NewContainer.canMount(engine, run, image, options.folder());
+            && NewContainer.canMount(engine, run, firstImage(options.nodes().getFirst()), options.folder());
     PrivateNetwork network = PrivateNetwork.create(engine, run, "");
     isNetworkLocal = network.isLocal();
     if (isNetworkLocal) {
@@ -137,7 +136,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
         usesHostNames() ? connectByName(node, options.nodes(), network) : Map.of();
     NodeSlot slot =
         new NodeSlot(
-            run, node, image, network.name(), address, volume, mounts(node), hosts, hostPorts);
+            run, node, firstImage(node), network.name(), address, volume, mounts(node), hosts, hostPorts);
     NodeLog log = new NodeLog(options.folder().resolve(node + ".log"), program.crashMessages());
     add(node, new NodeContainer(engine, slot, log), listening, published);
   }
@@ -151,7 +150,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
           "the engine at %s is on another machine and can't mount %s: use paths in the image"
               .formatted(engine, paths));
     }
-    if (image.equals(HostImage.IMAGE)) {
+    if (firstImage(node).equals(HostImage.IMAGE)) {
       paths.addAll(HostImage.paths());
     }
     Map<Path, Path> mounts = new TreeMap<>();
@@ -213,6 +212,10 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
     return hosts;
   }
 
+  private Image firstImage(NodeId node) {
+    return images.apply(node, runbook().initial());
+  }
+
   private int containerPort(NodeId node, String port) {
     int index = program.ports().indexOf(port);
 
@@ -223,7 +226,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   @Override
   protected Readiness launch(NodeId node) throws IOException {
     Launch launch = prepare(node, NewContainer::containerPath);
-    node(node).start(access(node).release() == runbook().initial() ? image : otherImage, launch);
+    node(node).start(images.apply(node, access(node).release()), launch);
     return launch.ready();
   }
 

@@ -33,7 +33,11 @@ public record ClusterOptions(
 
   /// Returns options for the nodes n1 to n`count`, with direct links.
   public static ClusterOptions of(Path folder, int count) {
-    List<NodeId> nodes = IntStream.rangeClosed(1, count).mapToObj(NodeId::numbered).toList();
+    return of(folder, IntStream.rangeClosed(1, count).mapToObj(NodeId::numbered).toList());
+  }
+
+  /// Returns options for the given nodes, with direct links.
+  public static ClusterOptions of(Path folder, List<NodeId> nodes) {
     return new ClusterOptions(folder, nodes, Links.direct(), Duration.ofSeconds(60), Set.of());
   }
 

@@ -1,5 +1,7 @@
 package dev.labrys.cluster.machine;
 
+import java.util.SortedMap;
+import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
@@ -352,6 +354,16 @@ public abstract class MachineCluster<N extends MachineNode>
   }
 
   @Override
+  public Topology topology() {
+    return program.topology(nodes());
+  }
+
+  @Override
+  public Optional<SortedMap<String, NodeStatus>> groups(NodeId node, Duration timeout) {
+    return program.groups(access(node), timeout);
+  }
+
+  @Override
   public boolean receivesEvents() {
     return nodes().stream().noneMatch(node -> node(node).events().equals(NodeSetup.NO_EVENTS));
   }
@@ -479,8 +491,8 @@ public abstract class MachineCluster<N extends MachineNode>
     }
 
     @Override
-    public Optional<String> lastLine(Pattern pattern) throws IOException {
-      return cluster.liveLog(node).lastLine(pattern);
+    public Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic) throws IOException {
+      return cluster.liveLog(node).lastLines(pattern, topic);
     }
 
     @Override

@@ -24,9 +24,12 @@ public record ProcessOptions(ClusterOptions cluster, Network network) {
 
   /// Returns options for the nodes n1 to n`count` on the loopback interface.
   public static ProcessOptions of(Path folder, int count) {
-    ClusterOptions cluster =
-        ClusterOptions.of(folder, count).withStartTimeout(Duration.ofSeconds(30));
-    return new ProcessOptions(cluster, Network.LOOPBACK);
+    return of(ClusterOptions.of(folder, count));
+  }
+
+  /// Returns options for nodes on loopback, which start faster than containers.
+  public static ProcessOptions of(ClusterOptions cluster) {
+    return new ProcessOptions(cluster.withStartTimeout(Duration.ofSeconds(30)), Network.LOOPBACK);
   }
 
   /// Returns a copy with the given network.

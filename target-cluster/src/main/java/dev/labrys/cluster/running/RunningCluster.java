@@ -1,5 +1,6 @@
 package dev.labrys.cluster.running;
 
+import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
@@ -327,6 +328,16 @@ public final class RunningCluster
       nodesWithStatus.add(node);
     }
     return status;
+  }
+
+  @Override
+  public Topology topology() {
+    return program.topology(nodes());
+  }
+
+  @Override
+  public Optional<SortedMap<String, NodeStatus>> groups(NodeId node, Duration timeout) {
+    return program.groups(new Runbook.RemoteNode(node, nodes(), client(node)), timeout);
   }
 
   /// Returns whether a node reports its status, or has never done so.

@@ -1,5 +1,9 @@
 package dev.labrys.cluster.watch;
 
+import dev.labrys.history.record.Groups;
+import java.util.function.UnaryOperator;
+import java.util.HashMap;
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -55,10 +59,10 @@ public final class NodeLog {
 
   private long removedBytes;
 
-  /// The end of the output that [#lastLine] has read, and its result.
+  /// The end of the output that [#lastLines] has read, and its result.
   private long scanned;
 
-  private Optional<String> lastLine = Optional.empty();
+  private final Map<String, String> lastLines = new HashMap<>();
 
   /// @param crashMessages see [dev.labrys.cluster.Program#crashMessages]
   public NodeLog(Path file, List<String> crashMessages) {
@@ -75,7 +79,7 @@ public final class NodeLog {
   public synchronized void begin(Readiness readiness) throws IOException {
     start = size();
     scanned = start;
-    lastLine = Optional.empty();
+    lastLines.clear();
     crashSinceStart = new Search(crashMessages, start);
     ready =
         new Search(
@@ -103,8 +107,8 @@ public final class NodeLog {
     return line;
   }
 
-  /// See [dev.labrys.cluster.Runbook.Node#lastLine].
-  public synchronized Optional<String> lastLine(Pattern pattern) throws IOException {
+  /// See [dev.labrys.cluster.Runbook.Node#lastLines].
+  public synchronized Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       in.skipNBytes(scanned);
       // This encoding has one character for each byte.
@@ -114,9 +118,14 @@ public final class NodeLog {
       text.substring(0, end)
           .lines()
           .filter(pattern.asPredicate())
-          .forEachOrdered(line -> lastLine = Optional.of(line));
+          .forEachOrdered(line -> {
+            String name = topic.apply(line);
+            if (lastLines.size() <= Groups.MAX_GROUPS || lastLines.containsKey(name)) {
+              lastLines.put(name, line);
+            }
+          });
     }
-    return lastLine;
+    return Map.copyOf(lastLines);
   }
 
   /// Returns the tail of the output since the last start, short enough for a message.

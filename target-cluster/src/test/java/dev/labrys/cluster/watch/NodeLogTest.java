@@ -33,13 +33,13 @@ final class NodeLogTest {
     NodeLog log = log();
     log.begin(READY);
     append(log, "became follower\nbecame leader\nother\nbecame fol");
-    assertThat(log.lastLine(role)).contains("became leader");
+    assertThat(log.lastLines(role, _ -> "").values()).containsExactly("became leader");
 
     append(log, "lower\n");
-    assertThat(log.lastLine(role)).contains("became follower");
+    assertThat(log.lastLines(role, _ -> "").values()).containsExactly("became follower");
 
     log.begin(READY);
-    assertThat(log.lastLine(role)).isEmpty();
+    assertThat(log.lastLines(role, _ -> "")).isEmpty();
   }
 
   @Test

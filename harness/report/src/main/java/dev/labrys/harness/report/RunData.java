@@ -197,6 +197,7 @@ final class RunData {
   }
 
   private void leaderTerm(LeaderTerm leaderTerm) throws IOException {
+    text("group", leaderTerm.group());
     text("node", leaderTerm.node());
     json.writeNumberField("term", leaderTerm.term());
     time("from", leaderTerm.interval().fromNanos());

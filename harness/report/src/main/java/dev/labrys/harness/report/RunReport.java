@@ -1,5 +1,6 @@
 package dev.labrys.harness.report;
 
+import java.util.stream.Collectors;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Conclusion;
 import dev.labrys.checker.result.Violation;
@@ -106,14 +107,12 @@ public record RunReport(
         run.rate());
   }
 
-  /// Returns how many terms had a leader during the load, not counting the first.
+  /// Returns how many terms had a leader during the load, not counting the first of each group.
   public long failovers() {
     return leaderTerms.stream()
         .filter(term -> term.interval().fromNanos() < audit.fromNanos())
-        .map(term -> Map.entry(term.node(), term.term()))
-        .distinct()
-        .skip(1)
-        .count();
+        .collect(Collectors.groupingBy(LeaderTerm::group, Collectors.mapping(term -> Map.entry(term.node(), term.term()), Collectors.toSet())))
+        .values().stream().mapToLong(terms -> terms.size() - 1L).sum();
   }
 
   /// Returns the time for which the load ran.
@@ -255,7 +254,13 @@ public record RunReport(
   }
 
   /// An interval during which `node` was observed to be the leader of `term`.
-  public record LeaderTerm(String node, long term, Interval interval) {}
+  ///
+  /// @param group the group that it led; empty if the cluster reports none
+  public record LeaderTerm(String group, String node, long term, Interval interval) {
+    public LeaderTerm(String node, long term, Interval interval) {
+      this("", node, term, interval);
+    }
+  }
 
   /// The audit that ends a run.
   ///

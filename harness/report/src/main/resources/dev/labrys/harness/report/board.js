@@ -19,7 +19,7 @@ class Board {
     this.panels = [this.faults, new WindowPanel(model), ...losses, this.latency, this.rate];
     const resources = new Set(model.nodes.flatMap((node) => node.resources.map((series) => series.name)));
     for (const name of resources) this.panels.push(new ResourcePanel(model, name));
-    this.panels.push(new LeaderPanel(model));
+    for (const group of model.shownGroups()) this.panels.push(new LeaderPanel(model, group));
     for (const node of model.nodes) this.panels.push(new NodePanel(model, node));
     this.panels.push(new IntervalPanel("service", model.outages, "outage"));
     if (model.audit !== NONE) this.panels.push(new IntervalPanel("audit", [{ from: model.audit, to: model.end }], "servesEdge"));

@@ -34,7 +34,10 @@ class Readout {
     const { model, board } = this;
     const [ok, unknown, failed] = board.rate.at(board, at).map((rate) => Number(rate.toPrecision(3)).toLocaleString("en"));
     const facts = [ok + " ok, " + unknown + " unknown, " + failed + " failed per second"];
-    const leaderTerms = model.leaderTermsAt(at).map((leaderTerm) => leaderTerm.node + " is leader" + (leaderTerm.term < 0 ? "" : " in term " + leaderTerm.term.toLocaleString("en")));
+    const leaderTerms = [...Map.groupBy(model.leaderTermsAt(at), (leaderTerm) => leaderTerm.node)].map(([node, [first, ...others]]) => {
+      if (others.length > 0) return node + " leads " + (others.length + 1) + " groups";
+      return node + (first.group ? " leads " + first.group : " is leader") + (first.term < 0 ? "" : " in term " + first.term.toLocaleString("en"));
+    });
     facts.push(leaderTerms.length > 0 ? leaderTerms.join(", ") : "no leader seen");
     for (const node of model.nodes) {
       const condition = model.conditionAt(node, at);

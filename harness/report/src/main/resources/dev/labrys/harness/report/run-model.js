@@ -1,5 +1,6 @@
 /* The data model of a run's charts and logs, decoded from the page's data block. */
 
+const MAX_GROUP_STRIPS = 40;
 const SERVING = 0;
 const DOWN = 3;
 const CONDITIONS = ["serving", "unresponsive", "paused", "down", "unknown"];
@@ -71,6 +72,14 @@ class RunModel {
 
   faultsAt(at) {
     return this.faults.filter((fault) => fault.wasActive && fault.from <= at && at <= fault.to);
+  }
+
+  /** Returns the groups that get a strip, by name: those with the most terms, if there are too many. */
+  shownGroups() {
+    const terms = new Map();
+    for (const { group } of this.leaderTerms) terms.set(group, (terms.get(group) ?? 0) + 1);
+    const busiest = [...terms.keys()].sort((a, b) => terms.get(b) - terms.get(a)).slice(0, MAX_GROUP_STRIPS);
+    return terms.size === 0 ? [""] : busiest.sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
   }
 
   leaderTermsAt(at) {

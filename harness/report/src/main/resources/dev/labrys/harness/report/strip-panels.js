@@ -2,17 +2,18 @@
 
 const MAX_LEADER_LANES = 3;
 
-/** Shows the leader of each term. Overlapping terms are drawn in separate lanes. */
+/** Shows the leader of each term of one group. Overlapping terms are drawn in separate lanes. */
 class LeaderPanel {
-  constructor(model) {
-    const { placed, count } = packLanes(model.leaderTerms, MAX_LEADER_LANES);
+  constructor(model, group) {
+    this.name = group || "leader";
+    const { placed, count } = packLanes(model.leaderTerms.filter((leaderTerm) => leaderTerm.group === group), MAX_LEADER_LANES);
     this.placed = placed;
     this.lanes = Math.max(1, count);
     this.height = this.lanes * (STRIP + 2) - 2;
   }
 
   paint(board) {
-    gutterText(board, "leader", this.top + STRIP / 2, board.palette.ink, "600 ");
+    gutterText(board, this.name, this.top + STRIP / 2, board.palette.ink, "600 ");
     if (this.placed.length === 0) inside(board, "no leader was seen", GUTTER + 12, this.top + STRIP / 2, 400, board.palette.faint);
     board.clipped(this.top, this.height, () => {
       for (const { interval, lane } of this.placed) {

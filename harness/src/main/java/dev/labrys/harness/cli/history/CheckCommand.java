@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
 /// `labrys check`: checks histories against a model.
 @Command(
     name = "check",
-    header = "Check recorded histories for linearizability, or for a level of isolation.",
+    header = "Check recorded histories for linearizability or isolation.",
     description = {
       "Checks each history against a model: the sequential specification of an object such as"
           + " a register or a queue. The formats of 'labrys convert' are detected. For a"

@@ -208,7 +208,7 @@ public final class Audit {
   ///
   /// @param local a local read, by which a node without a state machine is recognized
   private List<NodeId> probe(List<Action> reads, List<Action> local) throws InterruptedException {
-    List<NodeId> nodes = new ArrayList<>(cluster.nodes());
+    List<NodeId> nodes = new ArrayList<>(cluster.servingNodes());
     nodes.removeIf(node -> isDown(node) || events.isRetired(node.name()));
     for (NodeId node : List.copyOf(nodes)) {
       if (readOwnReplica(node, local, retryBudget(0)).lacksStateMachine()) {
@@ -438,7 +438,7 @@ public final class Audit {
 
   private ClientPool connectToCluster(ClientPool.Listener listener) {
     return connect(
-        cluster.leader().map(List::of).orElse(cluster.nodes()), Client.Routing.LEADER, listener);
+        cluster.leader().map(List::of).orElseGet(cluster::servingNodes), Client.Routing.LEADER, listener);
   }
 
   private ClientPool connect(

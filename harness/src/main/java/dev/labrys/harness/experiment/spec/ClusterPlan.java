@@ -1,5 +1,6 @@
 package dev.labrys.harness.experiment.spec;
 
+import dev.labrys.history.record.Topology;
 import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
@@ -140,8 +141,13 @@ public record ClusterPlan(
   public List<NodeId> nodeNames() {
     return running
         .map(file -> List.copyOf(file.nodes().keySet()))
-        .or(() -> deployment == Deployment.CONTAINERS ? tested().fixedNodes() : Optional.empty())
+        .or(() -> deployment == Deployment.SIMULATION ? Optional.empty() : tested().fixedNodes())
         .orElseGet(() -> IntStream.rangeClosed(1, nodes).mapToObj(NodeId::numbered).toList());
+  }
+
+  /// Returns the roles of the nodes, and the rules of their groups.
+  public Topology topology() {
+    return deployment == Deployment.SIMULATION ? Topology.NONE : tested().topology(nodeNames());
   }
 
   /// Returns the number of nodes with its noun.
@@ -274,7 +280,15 @@ public record ClusterPlan(
         electionTimeout(),
         recovery,
         fault ->
-            nodes > 2 && fault.avoids(notTolerated()) && lasts(fault) && isPossible.test(fault));
+            canLoseNode() && fault.avoids(notTolerated()) && lasts(fault) && isPossible.test(fault));
+  }
+
+  private boolean canLoseNode() {
+    Topology topology = topology();
+    return topology.rules().stream().noneMatch(rule -> rule.quorum() == Topology.Rule.ALL)
+        && (topology.roles().isEmpty()
+            ? nodes > 2
+            : topology.groups(Map.of()).stream().anyMatch(role -> role.spare() > 0));
   }
 
   /// Returns the faults that can take a minority of this cluster away for a window.
@@ -296,6 +310,9 @@ public record ClusterPlan(
   public void requireSupportedDeployment() {
     Set<Deployment> supported = tested().deployments();
     InvalidInputException.require(
+        topology().roles().isEmpty() || nodeNames().size() == nodes,
+        "%s has the nodes %s: omit --nodes, or change 'roles' in a file that extends it".formatted(system(), nodeNames()));
+    InvalidInputException.require(
         deployment == Deployment.SIMULATION
             || !tested().needsIpAddresses()
             || links instanceof LinkPlan.Kernel
@@ -311,8 +328,7 @@ public record ClusterPlan(
                   supported.stream().map(Deployment::toString).collect(Collectors.joining(" or ")),
                   deployment,
                   deployment == Deployment.SIMULATION
-                      ? ", which needs 'driver: adapter', or a 'start' command without 'image'"
-                          + " and 'client'"
+                      ? ", which needs 'driver: adapter', or a 'start' command without 'image', 'client', 'roles' and 'leader.group'"
                       : ""));
     }
   }

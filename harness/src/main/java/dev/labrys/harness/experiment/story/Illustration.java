@@ -444,7 +444,7 @@ final class Illustration {
           case UNRESPONSIVE -> "unresponsive";
           case PAUSED -> "paused";
           case DOWN -> "down";
-          case UNKNOWN -> "";
+          case RESPONSIVE, UNKNOWN -> "";
         };
     return new Story.Replica(
         role,

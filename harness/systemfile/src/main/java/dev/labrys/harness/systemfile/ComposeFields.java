@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import java.util.ArrayList;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
@@ -63,10 +64,14 @@ final class ComposeFields {
 
   /// Rejects the fields of a user's file that would have no effect.
   static void requireNoNodeFields(YamlFields file) {
-    for (Field field : NODE_FIELDS) {
-      if (file.fields().containsKey(field.key())) {
-        throw file.required(field.key())
-            .error("the Compose file sets up the nodes: omit '%s'".formatted(field));
+    List<YamlFields> parts = new ArrayList<>(file.map(Field.ROLES.key(), YamlFields::of).values());
+    parts.add(file);
+    for (YamlFields part : parts) {
+      for (Field field : NODE_FIELDS) {
+        if (part.fields().containsKey(field.key())) {
+          throw part.required(field.key())
+              .error("the Compose file sets up the nodes: omit '%s'".formatted(field));
+        }
       }
     }
     for (String name : UNKNOWN_PLACEHOLDERS) {
@@ -93,13 +98,14 @@ final class ComposeFields {
   /// Returns what such a file inherits from `base`. That excludes the settings of the server, which
   /// would be accepted and reported without any effect.
   static YamlFields inherited(YamlFields base) {
-    if (!base.fields().containsKey(Field.START.key())) {
+    if (Stream.of(Field.START, Field.ROLES).map(Field::key).noneMatch(base.fields()::containsKey)) {
       throw new InvalidInputException("'compose' can extend only a server with a 'start' command");
     }
     Map<String, Yaml> kept = new LinkedHashMap<>(base.fields());
     Stream.concat(NODE_FIELDS.stream(), NOT_INHERITED.stream())
         .map(Field::key)
         .forEach(kept::remove);
+    kept.put(Field.ROLES.key(), new Yaml.Mapping(0, base.map(Field.ROLES.key(), ComposeFields::withoutNodeFields)));
     retain(
         kept,
         Field.ADMIN,
@@ -126,6 +132,12 @@ final class ComposeFields {
                 .containsAll(
                     YamlFields.of(control).map(Field.VERIFY_SET.key(), yaml -> yaml).keySet()));
     return YamlFields.of(new Yaml.Mapping(0, kept));
+  }
+
+  private static Yaml withoutNodeFields(Yaml role) {
+    Map<String, Yaml> fields = new LinkedHashMap<>(YamlFields.of(role).fields());
+    NODE_FIELDS.forEach(field -> fields.remove(field.key()));
+    return new Yaml.Mapping(role.line(), fields);
   }
 
   private static boolean isUnconditionalRequest(Yaml step) {

@@ -1,5 +1,7 @@
 package dev.labrys.harness.systemfile;
 
+import java.util.SortedMap;
+import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
@@ -68,23 +70,18 @@ final class DescribedProgram
   private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration PREFIX_TIMEOUT = Duration.ofSeconds(15);
 
-  /// The minimum timeout of status requests with TLS, which may include a handshake.
-  private static final Duration TLS_STATUS_TIMEOUT = Duration.ofMillis(600);
-
   private final Recipe file;
   private final Builds builds;
   private final Launcher launcher;
   private final Runbook runbook;
   private final SystemSettings system;
   private final Endpoints endpoints;
+  private final StatusRequests statuses;
 
   /// The values of the cluster-wide placeholders. Computed when the first node starts.
   private Map<String, List<String>> values = Map.of();
 
   private Optional<ClientFactory> clients = Optional.empty();
-
-  /// The first malformed reply of each node to `status`.
-  private final Map<NodeId, String> malformedStatuses = new ConcurrentSkipListMap<>();
 
   /// The nodes for which a removal has been requested, and no later addition has succeeded.
   private final Set<NodeId> removed = new ConcurrentSkipListSet<>();
@@ -100,9 +97,6 @@ final class DescribedProgram
   /// The placeholders with which each was last launched.
   private final Map<NodeId, Map<String, List<String>>> launched = new ConcurrentHashMap<>();
 
-  /// The named fields in the latest status of each node.
-  private final Map<NodeId, Map<String, String>> reported = new ConcurrentSkipListMap<>();
-
   private final HttpProxies proxies = new HttpProxies();
 
   /// @param system the values of all settings, and the key prefix and credentials of clients
@@ -112,9 +106,16 @@ final class DescribedProgram
     this.builds = launcher.builds();
     this.launcher = launcher;
     this.system = system;
+    this.statuses =
+        new StatusRequests(
+            file,
+            system,
+            endpoints,
+            () -> hasJavaClient() && file.gateway().isEmpty() ? Optional.of(clients()) : Optional.empty(),
+            node -> launched.getOrDefault(node, Map.of("id", List.of(node.name()))));
     this.runbook =
         system.deployment() == Deployment.RUNNING
-            ? file.operator().requestsOnly(this::call)
+            ? file.operator().requestsOnly(launcher, this::call)
             : file.operator().runbook(launcher, this::call).with(system.extensions().commands());
   }
 
@@ -168,14 +169,18 @@ final class DescribedProgram
     launched.put(setup.node(), placeholders);
 
     return launcher.launch(
+        setup.node(),
         placeholders,
-        setup.node().equals(setup.nodes().getFirst()) && !rejoined.containsKey(setup.node())
-            ? file.server().firstNode()
-            : file.server().otherNodes(),
+        setup.node().equals(peers(setup).getFirst()) && !rejoined.containsKey(setup.node()),
         rejoined.containsKey(setup.node())
             ? file.admin().rejoin().orElseThrow().fill(placeholders)
             : List.of(),
         variables(setup));
+  }
+
+  /// Returns the nodes that have the same role as this one.
+  private List<NodeId> peers(NodeSetup setup) {
+    return file.roles().select(file.roles().nameOf(setup.node()), setup.nodes());
   }
 
   private Map<String, String> variables(NodeSetup setup) {
@@ -197,7 +202,12 @@ final class DescribedProgram
     Template.put(placeholders, "client-proxy", setup.advertised(setup.node(), CLIENT_PORT));
     Template.put(placeholders, "advertise", dial(setup, setup.node()));
     placeholders.put("rejoins", List.of(rejoinCounts.getOrDefault(setup.node(), 0).toString()));
-    List<NodeId> members = rejoined.getOrDefault(setup.node(), setup.nodes());
+    List<NodeId> members = rejoined.getOrDefault(setup.node(), peers(setup));
+    for (Roles.Role role : file.roles().all()) {
+      placeholders.put(
+          "all-" + role.name(),
+          file.roles().select(role.name(), setup.nodes()).stream().map(node -> member(setup, node)).toList());
+    }
     placeholders.put("all", members.stream().map(node -> member(setup, node)).toList());
     placeholders.put(
         "others",
@@ -221,8 +231,8 @@ final class DescribedProgram
   }
 
   @Override
-  public Readiness readiness() {
-    return file.readiness();
+  public Readiness readiness(NodeId node) {
+    return file.readiness(node);
   }
 
   @Override
@@ -254,7 +264,7 @@ final class DescribedProgram
   }
 
   private String member(NodeSetup setup, NodeId node) {
-    return file.memberFormat().text(memberValues(setup, node));
+    return file.of(node).memberFormat().text(memberValues(setup, node));
   }
 
   private Address dial(NodeSetup setup, NodeId node) {
@@ -267,6 +277,7 @@ final class DescribedProgram
   private Map<String, List<String>> memberValues(NodeSetup setup, NodeId node) {
     Map<String, List<String>> values = new HashMap<>();
     values.put("id", List.of(node.name()));
+    values.put("role", List.of(file.roles().nameOf(node)));
     values.put("number", List.of(Integer.toString(setup.nodes().indexOf(node) + 1)));
     Template.put(values, "dial", dial(setup, node));
     for (String port : file.server().ports()) {
@@ -281,16 +292,9 @@ final class DescribedProgram
     return Optional.of(runbook.initial())
         .filter(_ -> system.deployment() != Deployment.RUNNING)
         .flatMap(launcher::printedVersion)
-        .or(() ->
-            reported.keySet().stream()
-                .flatMap(node -> reported(node, "version").stream())
-                .findFirst())
+        .or(() -> statuses.field("version"))
         .or(() ->
             launcher.installedNumber().filter(_ -> system.deployment() != Deployment.RUNNING));
-  }
-
-  private Optional<String> reported(NodeId node, String field) {
-    return Optional.ofNullable(reported.getOrDefault(node, Map.of()).get(field));
   }
 
   @Override
@@ -302,39 +306,22 @@ final class DescribedProgram
   /// has not started yet.
   @Override
   public Optional<NodeStatus> status(Runbook.Node node, Duration timeout) {
-    Optional<ServerFields.Leader> leader = file.server().leader();
-    if (leader.isEmpty() && hasJavaClient() && file.gateway().isEmpty()) {
-      return clients().status(node.address(CLIENT_PORT), system);
-    }
-    boolean isTooShort =
-        system.credentials().tls().isPresent() && timeout.compareTo(TLS_STATUS_TIMEOUT) < 0;
-    Duration limit = isTooShort ? TLS_STATUS_TIMEOUT : timeout;
-    try {
-      if (leader.isPresent()) {
-        Map<String, List<String>> own =
-            launched.getOrDefault(node.id(), Map.of("id", List.of(node.id().name())));
-        return Optional.of(endpoints.role(leader.get(), node, own, limit));
-      }
-      String reply = send(node, "status", limit);
-      Optional<NodeStatus> status = LineStatus.parse(reply);
-      if (status.isEmpty()) {
-        throw new MalformedReplyException(
-            "%s answered 'ok %s' to 'status', which does not match '%s'"
-                .formatted(node.id(), LineConnection.truncate(reply), LineStatus.SYNTAX));
-      }
-      reported.put(node.id(), LineStatus.fields(reply));
-      return status;
-    } catch (MalformedReplyException e) {
-      malformedStatuses.putIfAbsent(node.id(), String.valueOf(e.getMessage()));
-      return Optional.empty();
-    } catch (IOException _) {
-      return Optional.empty();
-    }
+    return statuses.status(node, timeout);
+  }
+
+  @Override
+  public Topology topology(List<NodeId> nodes) {
+    return file.topology(nodes);
+  }
+
+  @Override
+  public Optional<SortedMap<String, NodeStatus>> groups(Runbook.Node node, Duration timeout) {
+    return statuses.groups(node, timeout);
   }
 
   @Override
   public List<String> malformedStatuses() {
-    return List.copyOf(malformedStatuses.values());
+    return statuses.malformed();
   }
 
   @Override
@@ -371,7 +358,7 @@ final class DescribedProgram
         Optional<NodeStatus> _ = status(node, STATUS_TIMEOUT);
       }
     }
-    sendToLeader(nodes, "transfer " + reported(target, "id").orElse(target.name()));
+    sendToLeader(nodes, "transfer " + statuses.field(target, "id").orElse(target.name()));
   }
 
   @Override
@@ -471,9 +458,11 @@ final class DescribedProgram
   }
 
   @Override
-  public Client client(SequencedMap<NodeId, Address> nodes, Client.Routing routing) {
+  public Client client(SequencedMap<NodeId, Address> all, Client.Routing routing) {
     // Beside a Java client, gateways still serve the status and admin requests.
-    startGateways(nodes);
+    startGateways(all);
+    SequencedMap<NodeId, Address> nodes = new LinkedHashMap<>(all);
+    nodes.keySet().removeIf(node -> !file.servesClients(node));
     if (hasJavaClient()) {
       return clients().client(nodes, routing, system);
     }
@@ -566,7 +555,8 @@ final class DescribedProgram
     Map<String, List<String>> placeholders = new HashMap<>(values());
     Template.put(placeholders, "listen", listen);
     Template.put(placeholders, "node", client);
-    placeholders.put("cluster", clients.values().stream().map(Address::toString).toList());
+    placeholders.put("cluster", clients.keySet().stream().filter(file::servesClients).map(each -> String.valueOf(clients.get(each))).toList());
+    placeholders.put("role", List.of(file.roles().nameOf(node)));
     Template.put(placeholders, "direct", setup.map(own -> own.direct(CLIENT_PORT)).orElse(client));
     placeholders.put(
         "node-admin",

@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.history.record.Groups;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
@@ -49,7 +50,7 @@ final class Endpoints implements Closeable {
         system
             .credentials()
             .tls()
-            .filter(_ -> file.server().http().hasRequests() || file.server().leader().isPresent())
+            .filter(_ -> file.server().http().hasRequests() || file.variants().stream().anyMatch(role -> role.server().leader().isPresent()))
             .<Dialer>map(tls -> new SocketDialer(Optional.of(tls.context())))
             .orElse(transport);
     this.http =
@@ -125,9 +126,7 @@ final class Endpoints implements Closeable {
       Map<String, List<String>> placeholders,
       Duration timeout)
       throws IOException {
-    if (!node.isRunning()) {
-      throw new IOException(node.id() + " is not running");
-    }
+    requireRunning(node);
     Pattern leads = compile(leader.leads(), placeholders);
     return new LeaderPatterns(leads, leader.term())
         .status(() ->
@@ -142,10 +141,40 @@ final class Endpoints implements Closeable {
                       _ -> words.fill(placeholders),
                       Collections.max(List.of(timeout, MIN_COMMAND_TIMEOUT)));
               case ServerFields.Source.Log(String until) ->
-                  node.lastLine(
-                          compile("(?:%s)|(?:%s)".formatted(leader.leads(), until), placeholders))
-                      .orElse("");
+                  lastLines(leader, until, node, placeholders).getOrDefault(Groups.MAIN, "");
             });
+  }
+
+  /// Finds the role of a node in each group that its log has mentioned since its last start.
+  Map<String, NodeStatus> loggedGroups(
+      ServerFields.Leader leader, Runbook.Node node, Map<String, List<String>> placeholders) throws IOException {
+    requireRunning(node);
+    LeaderPatterns patterns = new LeaderPatterns(compile(leader.leads(), placeholders), leader.term());
+    Map<String, NodeStatus> groups = new HashMap<>();
+    lastLines(leader, ((ServerFields.Source.Log) leader.source()).until(), node, placeholders)
+        .forEach((group, line) -> groups.put(group, patterns.parse(line)));
+    groups.remove(Groups.MAIN);
+    return groups;
+  }
+
+  private static void requireRunning(Runbook.Node node) throws IOException {
+    if (!node.isRunning()) {
+      throw new IOException(node.id() + " is not running");
+    }
+  }
+
+  /// Returns the last line that begins or ends a leadership, by the name of its group.
+  private static Map<String, String> lastLines(
+      ServerFields.Leader leader, String until, Runbook.Node node, Map<String, List<String>> placeholders)
+      throws IOException {
+    return node.lastLines(
+        compile("(?:%s)|(?:%s)".formatted(leader.leads(), until), placeholders),
+        line ->
+            leader
+                .group()
+                .flatMap(pattern -> pattern.matcher(line).results().findFirst())
+                .map(match -> match.group(1))
+                .orElse(Groups.MAIN));
   }
 
   private static Pattern compile(String regex, Map<String, List<String>> placeholders) {

@@ -33,7 +33,7 @@ public enum Field {
       "extends",
       STRING,
       "A built-in system whose fields this file inherits. `settings`, `environment`, `templates`,"
-          + " `commands` and `vary` are merged by key, and other fields replaced. A setting that"
+          + " `commands`, `roles`, `groups` and `vary` are merged by key, and other fields replaced. A setting that"
           + " gets a new default is no longer varied."),
   DESCRIPTION(
       "description",
@@ -80,6 +80,19 @@ public enum Field {
       BOOLEAN,
       "Whether nodes answer the request [`status`](line-protocol.md#status). Without it or"
           + " `leader`, faults can't aim at the leader."),
+  GROUP_STATUS(
+      "group-status", BOOLEAN, "Whether nodes answer [`groups`](line-protocol.md#groups)."),
+  ROLES(
+      "roles",
+      MAP,
+      "[The kinds of node](../how-to/roles.md), by name. Each may have its own `start`, `init`, `first-node`, `other-nodes`, `image`, `ports`, `environment`, `templates`, `ready`, `member-format`, `status`, `group-status` and `leader`."),
+  ROLES_NODES("roles.nodes", STRING_OR_LIST.required(), "The number of its nodes, or their names."),
+  ROLES_SERVES_CLIENTS("roles.serves-clients", BOOLEAN.orElse("true"), "Whether they get clients."),
+  GROUPS("groups", MAP, "What a group, a family of groups or a role needs to be available."),
+  GROUPS_QUORUM(
+      "groups.quorum", STRING.orElse("majority"), "The healthy members: a number, or `all`."),
+  GROUPS_IN_SYNC("groups.in-sync", BOOLEAN, "Whether only a member that was in sync may lead."),
+  GROUPS_DEPENDS_ON("groups.depends-on", LIST, "The groups that must be available too."),
   WORKLOAD(
       "workload",
       STRING,
@@ -253,6 +266,7 @@ public enum Field {
       "leader.term",
       STRING,
       "A pattern whose group is the term in that text or line, if there is one."),
+  LEADER_GROUP("leader.group", STRING, "With `log`, likewise for the name of the line's group."),
   GATEWAY(
       "gateway",
       COMMAND,
@@ -357,6 +371,7 @@ public enum Field {
       "setup.on",
       STRING.orElse("one"),
       "`one` node, which is another in each attempt, or `each` in turn."),
+  SETUP_ROLE("setup.role", STRING, "The role of those nodes, if not any."),
   SIMULATED_FILES(
       "simulated-files",
       MAP,
@@ -494,16 +509,21 @@ public enum Field {
 
   /// Returns the top-level fields of a file, with their defaults.
   static YamlFields readFile(Yaml yaml) {
-    return read(yaml, withPrefix(""));
+    return read(yaml, withPrefix(""), List.of());
   }
 
   /// Returns the fields that are nested in a value of this field, with their defaults.
   YamlFields readNested(Yaml yaml) {
-    return read(yaml, nested());
+    return readNested(yaml, List.of());
   }
 
-  private static YamlFields read(Yaml yaml, List<Field> table) {
-    Set<String> keys = table.stream().map(Field::key).collect(Collectors.toSet());
+  /// Like [#readNested(Yaml)], but also accepts `further` fields, without their defaults.
+  YamlFields readNested(Yaml yaml, List<Field> further) {
+    return read(yaml, nested(), further);
+  }
+
+  private static YamlFields read(Yaml yaml, List<Field> table, List<Field> further) {
+    Set<String> keys = Stream.concat(table.stream(), further.stream()).map(Field::key).collect(Collectors.toSet());
     YamlFields given = YamlFields.of(yaml, keys);
     Map<String, Yaml> values = new LinkedHashMap<>(given.fields());
     for (Field field : table) {

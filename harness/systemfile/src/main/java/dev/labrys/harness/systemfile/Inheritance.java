@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /// Applies the field `extends` of a system file.
 final class Inheritance {
   private static final List<Field> MERGED =
-      List.of(Field.SETTINGS, Field.ENVIRONMENT, Field.TEMPLATES, Field.COMMANDS, Field.VARY);
+      List.of(Field.SETTINGS, Field.ENVIRONMENT, Field.TEMPLATES, Field.COMMANDS, Field.ROLES, Field.GROUPS, Field.VARY);
 
   private Inheritance() {}
 
@@ -55,7 +55,11 @@ final class Inheritance {
               entries.merge(
                   key,
                   value,
-                  field == Field.SETTINGS ? Inheritance::withDefault : (_, later) -> later));
+                  switch (field) {
+                    case SETTINGS -> Inheritance::withDefault;
+                    case ROLES -> Inheritance::withFields;
+                    default -> (_, later) -> later;
+                  }));
       all.put(field.key(), new Yaml.Mapping(own.mapping().line(), entries));
     }
     return new Yaml.Mapping(own.mapping().line(), all);
@@ -84,6 +88,12 @@ final class Inheritance {
 
   private static Map<String, Yaml> entries(YamlFields file, Field field) {
     return new LinkedHashMap<>(file.map(field.key(), yaml -> yaml));
+  }
+
+  private static Yaml withFields(Yaml inherited, Yaml own) {
+    Map<String, Yaml> fields = new LinkedHashMap<>(YamlFields.of(inherited).fields());
+    fields.putAll(YamlFields.of(own).fields());
+    return new Yaml.Mapping(own.line(), fields);
   }
 
   /// Merges the declaration of a setting with the inherited one. A setting that only gets a new

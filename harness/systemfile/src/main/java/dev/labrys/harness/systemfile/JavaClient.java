@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.harness.systemfile.access.LoadedClients;
 import dev.labrys.cluster.ClientFactory;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
@@ -41,7 +42,7 @@ sealed interface JavaClient permits JavaClient.Named, SqlFields {
 
     @Override
     public ClientFactory factory(ClassLoader loader, Map<String, List<String>> values) {
-      return create(ClientFactory.class, loader);
+      return new LoadedClients(create(ClientFactory.class, loader), loader);
     }
 
     /// Returns a new instance of the class.

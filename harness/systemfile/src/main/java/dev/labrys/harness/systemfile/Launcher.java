@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Release;
@@ -129,7 +130,7 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
       }
       Map<String, List<String>> values = values(setup.release());
       values.putAll(own);
-      if (!file.operator().templates().isEmpty()) {
+      if (!file.of(setup.node()).operator().templates().isEmpty()) {
         values.put("templates", List.of(setup.templates().toString()));
       }
       unset().forEach(name -> values.put(name, List.of()));
@@ -165,20 +166,21 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
 
   /// Returns the launch of a node.
   ///
+  /// @param isFirst whether it is the first node of its role
   /// @param arguments follow those of `start`
   /// @param variables precede those of `environment`
-  Launch launch(
-      Map<String, List<String>> values,
-      ServerFields.Start start,
+  Launch launch(NodeId node, Map<String, List<String>> values, boolean isFirst,
       List<String> arguments,
       Map<String, String> variables) {
+    Recipe role = file.of(node);
+    ServerFields.Start start = isFirst ? role.server().firstNode() : role.server().otherNodes();
     List<String> unset = unset();
     SortedMap<String, String> environment = new TreeMap<>(variables);
     if (isLocal()) {
       Path folder = Path.of(Objects.requireNonNull(values.get(PROGRAM)).getFirst()).getParent();
       environment.put("PATH", folder + File.pathSeparator + System.getenv("PATH"));
     }
-    file.environment()
+    role.environment()
         .forEach((name, value) -> {
           if (unset.stream().noneMatch(value::has)) {
             environment.put(name, value.text(values));
@@ -188,13 +190,13 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
     List<String> command =
         new ArrayList<>(
             start.command(
-                fill.apply(file.start().orElseThrow()),
+                fill.apply(role.start().orElseThrow()),
                 fill,
                 Objects.requireNonNull(values.get("data")).getFirst()));
     command.addAll(arguments);
-    Map<String, String> files = new HashMap<>(file.operator().templates());
+    Map<String, String> files = new HashMap<>(role.operator().templates());
     files.replaceAll((_, text) -> Template.fillText(text, values));
-    return new Launch(command, environment, file.readiness(), files);
+    return new Launch(command, environment, file.readiness(node), files);
   }
 
   /// Returns the paths behind the placeholders that a node uses and, unless it has an image, its
@@ -216,8 +218,9 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
     if (image.isEmpty()) {
       for (Release release : releases().all()) {
         Map<String, List<String>> own = values(release);
-        paths.addAll(
-            file.preparation().installations(file.start().orElseThrow().fill(own).getFirst()));
+        for (Recipe role : file.variants()) {
+          paths.addAll(file.preparation().installations(role.start().orElseThrow().fill(own).getFirst()));
+        }
         if (isLocal()) {
           paths.addAll(
               file.preparation()

@@ -44,7 +44,7 @@ record OperatorFields(
     }
   }
 
-  record Step(Call call, boolean isOnEachNode) {}
+  record Step(Call call, boolean isOnEachNode, Optional<String> role) {}
 
   record Procedure(List<Step> before, List<Step> after) {}
 
@@ -104,7 +104,15 @@ record OperatorFields(
                 case "one" -> false;
                 case "each" -> true;
                 default -> throw on.error("expected 'one' or 'each'");
-              });
+              },
+              step.optional(
+                  Field.SETUP_ROLE.key(),
+                  role -> {
+                    if (!templates.roles().contains(YamlFields.text(role))) {
+                      throw role.error("expected one of the roles " + templates.roles());
+                    }
+                    return YamlFields.text(role);
+                  }));
         });
   }
 
@@ -217,7 +225,7 @@ record OperatorFields(
     }
     return new Runbook(
         startTimeout,
-        bind(Field.SETUP, setup, caller),
+        bind(Field.SETUP, setup, launcher, caller),
         commandsWith(launcher.settings())
             .map(command ->
                 new Runbook.Command(
@@ -230,10 +238,10 @@ record OperatorFields(
   }
 
   /// Returns the runbook of an existing cluster, whose nodes can only be sent requests.
-  Runbook requestsOnly(Caller caller) {
+  Runbook requestsOnly(Launcher launcher, Caller caller) {
     List<Step> requests = setup.stream().filter(step -> step.call().isRequest()).toList();
     return new Runbook(
-        startTimeout, bind(Field.SETUP, requests, caller), List.of(), Release.OLDER, Map.of());
+        startTimeout, bind(Field.SETUP, requests, launcher, caller), List.of(), Release.OLDER, Map.of());
   }
 
   private Runbook.Version version(Release release, Launcher launcher, Caller caller) {
@@ -243,18 +251,19 @@ record OperatorFields(
         (call, node) -> caller.call(call.with(TARGET_VERSION, launcher.number(release)), node);
     return new Runbook.Version(
         launcher.name(release),
-        bind(field, procedure.before(), withTarget),
-        bind(field, procedure.after(), withTarget));
+        bind(field, procedure.before(), launcher, withTarget),
+        bind(field, procedure.after(), launcher, withTarget));
   }
 
-  private static List<Runbook.Step> bind(Field field, List<Step> steps, Caller caller) {
+  private static List<Runbook.Step> bind(Field field, List<Step> steps, Launcher launcher, Caller caller) {
     return steps.stream()
         .map(step ->
             new Runbook.Step(
                 "the %s step '%s'"
                     .formatted(field, String.join(" ", step.call().template().words())),
                 task(step.call(), caller),
-                step.isOnEachNode()))
+                step.isOnEachNode(),
+ node -> step.role().map(launcher.file().roles().nameOf(node)::equals).orElse(true)))
         .toList();
   }
 

@@ -33,6 +33,7 @@ public enum Placeholder {
   REPORT(Group.COVERAGE, "The directory for the coverage report."),
   ID(Group.IDENTITY, "The name of the node, such as `n2`."),
   NUMBER(Group.IDENTITY, "The number of the node, such as `2`."),
+  ROLE(Group.ROLE, "The role of the node; empty if the system has no `roles`."),
   DATA(
       Group.NODE,
       "The node's data directory, which survives restarts. In your image, it is always `/data`."),
@@ -54,7 +55,7 @@ public enum Placeholder {
       Group.NODE,
       "The other nodes, each in `member-format`: separate arguments, or a comma-separated"
           + " list within an argument."),
-  ALL(Group.NODE, "Like `{others}`, but including the node itself."),
+  ALL(Group.NODE, "Like `{others}`, but including the node itself. With `roles`, both have the nodes of its own role, and `{all-ROLE}` has those of any."),
   DIAL(Group.MEMBER, "The address at which to reach that node, usually a proxy."),
   LISTEN(Group.GATEWAY, "The address on which the gateway listens."),
   NODE(Group.GATEWAY, "The client address of the gateway's node."),
@@ -74,6 +75,7 @@ public enum Placeholder {
     BUILD,
     COVERAGE,
     IDENTITY,
+    ROLE,
     NODE,
     MEMBER,
     GATEWAY;
@@ -97,6 +99,7 @@ public enum Placeholder {
         case BUILD -> List.of(Field.BUILD);
         case COVERAGE -> List.of(Field.COVERAGE_REPORT);
         case IDENTITY -> List.of(Field.START, Field.ENVIRONMENT, Field.MEMBER_FORMAT);
+        case ROLE -> List.of(Field.START, Field.ENVIRONMENT, Field.MEMBER_FORMAT, Field.GATEWAY);
         case NODE -> List.of(Field.START, Field.ENVIRONMENT);
         case MEMBER -> List.of(Field.MEMBER_FORMAT);
         case GATEWAY -> List.of(Field.GATEWAY);

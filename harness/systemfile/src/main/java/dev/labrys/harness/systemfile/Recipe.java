@@ -1,5 +1,7 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.history.record.Topology;
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Program;
@@ -26,6 +28,7 @@ record Recipe(
     DeclaredSettings settings,
     OperatorFields operator,
     ServerFields server,
+    Roles roles,
     Operations operations,
     Preparation preparation,
     Optional<Library> library,
@@ -95,7 +98,7 @@ record Recipe(
   /// it uses real sockets, and an image because its programs are not on this machine.
   boolean simulatesBinaries() {
     return switch (driver) {
-      case BINARY -> start.isPresent() && client.isEmpty() && image.isEmpty();
+      case BINARY -> start.isPresent() && client.isEmpty() && image.isEmpty() && roles.all().isEmpty() && !server.logsGroups();
       case JVM -> fallsBackToStub();
       case ADAPTER, BUILT_IN -> false;
     };
@@ -112,7 +115,7 @@ record Recipe(
 
   /// Returns whether the commands, the environment or the files of a node have a placeholder.
   boolean nodesUse(String placeholder) {
-    return Stream.of(
+    return roles.all().stream().anyMatch(role -> role.recipe().nodesUse(placeholder)) || Stream.of(
             start.stream(),
             environment.values().stream(),
             operator.nodeTemplates(),
@@ -139,9 +142,34 @@ record Recipe(
         .map(text -> text.equals(Fixes.WATCHED) ? text : Fixes.of(settings, bugs()).toString());
   }
 
-  Readiness readiness() {
-    return ready
+  /// Returns the recipe of a node's role.
+  Recipe of(NodeId node) {
+    return roles.of(node).map(Roles.Role::recipe).orElse(this);
+  }
+
+  /// Returns the recipe of each role.
+  List<Recipe> variants() {
+    return roles.all().isEmpty() ? List.of(this) : roles.all().stream().map(Roles.Role::recipe).toList();
+  }
+
+  boolean servesClients(NodeId node) {
+    return roles.of(node).map(Roles.Role::servesClients).orElse(true);
+  }
+
+  Readiness readiness(NodeId node) {
+    return of(node)
+        .ready
         .<Readiness>map(Readiness.Line::new)
-        .orElse(new Readiness.Port(Program.CLIENT_PORT));
+        .orElse(new Readiness.Port(servesClients(node) ? Program.CLIENT_PORT : Program.PEER_PORT));
+  }
+
+  /// Returns the topology of a cluster with these nodes. The status of a node with a role is that
+  /// of a group with the role's name.
+  Topology topology(List<NodeId> nodes) {
+    return roles.topology(
+        nodes,
+        variants().stream()
+            .map(Recipe::server)
+            .anyMatch(each -> each.answersGroups() || each.logsGroups() || (each.reportsStatus() && !roles.all().isEmpty())));
   }
 }

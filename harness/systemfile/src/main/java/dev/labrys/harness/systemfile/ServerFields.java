@@ -25,7 +25,9 @@ record ServerFields(
     Start firstNode,
     Start otherNodes,
     HttpMapping http,
-    Optional<Leader> leader) {
+    Optional<Leader> leader,
+    boolean answersStatus,
+    boolean answersGroups) {
   private static final int MAX_PORTS = 16;
 
   /// What differs between the first node and the others.
@@ -57,7 +59,7 @@ record ServerFields(
   /// The field `leader`.
   ///
   /// @param leads a regular expression with placeholders
-  record Leader(Source source, String leads, Optional<Pattern> term) {}
+  record Leader(Source source, String leads, Optional<Pattern> term, Optional<Pattern> group) {}
 
   /// Returns the names under `ports`, which the other fields need as placeholders.
   static List<String> portNames(YamlFields file, Recipe.Addresses addresses) {
@@ -98,7 +100,9 @@ record ServerFields(
             file.optional(Field.HTTP.key(), yaml -> HttpMapping.parse(yaml, templates.settings()))
                 .orElse(HttpMapping.NONE),
             file.optional(
-                Field.LEADER.key(), yaml -> leader(Field.LEADER.readNested(yaml), templates)));
+                Field.LEADER.key(), yaml -> leader(Field.LEADER.readNested(yaml), templates)),
+ YamlFields.isTrue(file.required(Field.STATUS.key())),
+ YamlFields.isTrue(file.required(Field.GROUP_STATUS.key())));
     if (fields.http.hasRequests()
         && Stream.of(Field.GATEWAY, Field.CLIENT)
             .map(Field::key)
@@ -146,15 +150,23 @@ record ServerFields(
         regex(
             source instanceof Source.Log ? value : fields.required(Field.LEADER_IS.key()),
             templates),
+        fields.optional(Field.LEADER_TERM.key(), yaml -> capturing(yaml, "the term, as in 'term (\\d+)'")),
         fields.optional(
-            Field.LEADER_TERM.key(),
+            Field.LEADER_GROUP.key(),
             yaml -> {
-              Pattern term = YamlFields.parse(yaml, Pattern::compile);
-              if (term.matcher("").groupCount() == 0) {
-                throw yaml.error("expected a group around the term, as in 'term (\\d+)'");
+              if (!(source instanceof Source.Log)) {
+                throw yaml.error("'group' requires 'log'; otherwise set 'group-status'");
               }
-              return term;
+              return capturing(yaml, "the name, as in 'shard (\\w+)'");
             }));
+  }
+
+  private static Pattern capturing(Yaml yaml, String subject) {
+    Pattern pattern = YamlFields.parse(yaml, Pattern::compile);
+    if (pattern.matcher("").groupCount() == 0) {
+      throw yaml.error("expected a group around " + subject);
+    }
+    return pattern;
   }
 
   private static Source url(Yaml yaml) {
@@ -189,6 +201,15 @@ record ServerFields(
     exec "$@"\
     """
         .formatted(init);
+  }
+
+  /// Returns whether a node has a single status, as opposed to one for each group.
+  boolean reportsStatus() {
+    return answersStatus || (leader.isPresent() && !logsGroups());
+  }
+
+  boolean logsGroups() {
+    return leader.flatMap(Leader::group).isPresent();
   }
 
   /// Returns the programs that run before the server.

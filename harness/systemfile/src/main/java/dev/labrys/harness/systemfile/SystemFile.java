@@ -49,7 +49,10 @@ final class SystemFile {
 
   private static SystemUnderTest system(Path file, YamlFields fields, Optional<LabTree> lab) {
     DeclaredSettings own = settings(fields).withAbsoluteDefaults(file.resolveSibling(""));
-    Recipe recipe = recipe(file, fields, own);
+    Roles roles = Roles.parse(fields, role -> recipe(file, role, own, Roles.NONE));
+    // What does not depend on the role is read from the first.
+    Recipe recipe =
+        recipe(file, Roles.expand(fields).values().stream().findFirst().orElse(fields), own, roles);
     DeclaredSettings settings = withImplied(own, recipe);
     return new SystemUnderTest(
         recipe.name(),
@@ -63,7 +66,7 @@ final class SystemFile {
             .orElseGet(() -> defaultWorkload(recipe.operations())),
         YamlFields.text(fields.required(Field.FAULTS.key())),
         YamlFields.isTrue(fields.required(Field.PREFER_SIMULATION.key())),
-        YamlFields.isTrue(fields.required(Field.STATUS.key())) || has(fields, Field.LEADER),
+        roles.all().isEmpty() && recipe.server().reportsStatus(),
         fields.optional(Field.FRAMING.key(), YamlFields::text),
         Set.copyOf(fields.items(Field.CREDENTIALS.key(), yaml -> credential(yaml, recipe))),
         new LogPatterns(
@@ -90,7 +93,7 @@ final class SystemFile {
         : all;
   }
 
-  private static Recipe recipe(Path file, YamlFields fields, DeclaredSettings settings) {
+  private static Recipe recipe(Path file, YamlFields fields, DeclaredSettings settings, Roles roles) {
     Optional<Library> library =
         fields.optional(
             Field.LIBRARY.key(), yaml -> Library.parse(yaml, settings.defaults().values()));
@@ -100,7 +103,8 @@ final class SystemFile {
         new TemplateParser(
             Set.copyOf(settings.names()),
             library.isPresent(),
-            ServerFields.portNames(fields, addresses));
+            ServerFields.portNames(fields, addresses),
+ fields.map(Field.ROLES.key(), yaml -> yaml).keySet());
     TemplateParser templates = has(fields, Field.PROGRAM) ? plain.with(Launcher.PROGRAM) : plain;
     Recipe.DriverName driver = driver(fields, templates);
     ServerFields server = ServerFields.parse(fields, templates);
@@ -114,16 +118,9 @@ final class SystemFile {
         settings,
         OperatorFields.parse(fields, templates, settings),
         server,
+        roles,
         operations(fields, server),
-        new Preparation(
-            fields.map(Field.NEEDS.key(), YamlFields::text),
-            fields.optional(Field.VENDOR_SDK.key(), yaml -> constant(VendoredSdk.class, yaml)),
-            Stream.concat(
-                    templates.items(fields, Field.MAVEN).stream(),
-                    sql.flatMap(SqlFields::library).stream())
-                .toList(),
-            plain.optional(fields, Field.BUILD),
-            fields.optional(Field.COVERAGE.key(), yaml -> CoverageTool.parse(yaml, templates))),
+        preparation(fields, sql, plain, templates),
         library,
         fields.optional(Field.ADAPTER_FUNCTIONS.key(), AdapterFunctions::parse),
         templates.optional(fields, Field.START),
@@ -146,6 +143,18 @@ final class SystemFile {
         fields.optional(Field.COMPOSE.key(), yaml -> ComposeFields.parse(yaml, file, fields)),
         Administration.parse(fields, templates),
         fields.optional(Field.FILES.key(), SystemFile::dataFiles).orElse(Map.of()));
+  }
+
+  private static Preparation preparation(YamlFields fields, Optional<SqlFields> sql, TemplateParser plain, TemplateParser templates) {
+    return new Preparation(
+            fields.map(Field.NEEDS.key(), YamlFields::text),
+            fields.optional(Field.VENDOR_SDK.key(), yaml -> constant(VendoredSdk.class, yaml)),
+            Stream.concat(
+                    templates.items(fields, Field.MAVEN).stream(),
+                    sql.flatMap(SqlFields::library).stream())
+                .toList(),
+            plain.optional(fields, Field.BUILD),
+            fields.optional(Field.COVERAGE.key(), yaml -> CoverageTool.parse(yaml, templates)));
   }
 
   /// Returns the driver that the file names, after checking that its fields suit that driver.
@@ -224,7 +233,7 @@ final class SystemFile {
         });
     DeclaredSettings settings =
         new DeclaredSettings(YamlFields.text(fields.required(Field.NAME.key())), all);
-    if (has(fields, Field.PROGRAM) || has(fields, Field.IMAGE)) {
+    if (has(fields, Field.PROGRAM) || has(fields, Field.IMAGE) || Roles.expand(fields).values().stream().anyMatch(role -> has(role, Field.IMAGE))) {
       settings = Releases.declare(settings);
     }
     return has(fields, Field.COVERAGE)

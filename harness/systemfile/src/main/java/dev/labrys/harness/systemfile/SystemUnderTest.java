@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.history.record.Topology;
 import dev.labrys.checker.isolation.Level;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
@@ -266,7 +267,14 @@ public record SystemUnderTest(
 
   /// Returns the names of the nodes, if the system prescribes them.
   public Optional<List<NodeId>> fixedNodes() {
-    return compose().map(spec -> List.copyOf(spec.nodes().keySet()));
+    return compose()
+        .map(spec -> List.copyOf(spec.nodes().keySet()))
+        .or(() -> Optional.of(recipe.roles().nodes()).filter(nodes -> !nodes.isEmpty()));
+  }
+
+  /// Returns the roles of these nodes, and the rules of their groups.
+  public Topology topology(List<NodeId> nodes) {
+    return recipe.topology(nodes);
   }
 
   /// Returns the settings that hunts vary.

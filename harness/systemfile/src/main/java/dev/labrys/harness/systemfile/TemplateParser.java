@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 /// Parses the templates of one system file, each with the placeholders that its field accepts.
 ///
 /// @param ports the names in the field `ports`
-record TemplateParser(Set<String> settings, boolean hasLibrary, List<String> ports) {
+record TemplateParser(Set<String> settings, boolean hasLibrary, List<String> ports, Set<String> roles) {
   /// Returns a parser that also accepts `placeholder` wherever it accepts settings.
   TemplateParser with(String placeholder) {
     Set<String> names = new HashSet<>(settings);
     names.add(placeholder);
-    return new TemplateParser(names, hasLibrary, ports);
+    return new TemplateParser(names, hasLibrary, ports, roles);
   }
 
   Template required(YamlFields fields, Field field) {
@@ -40,6 +40,9 @@ record TemplateParser(Set<String> settings, boolean hasLibrary, List<String> por
         .forEach(names::add);
     if (Placeholder.ID.isAcceptedBy(field)) {
       ports.forEach(port -> names.add(port + "-port"));
+    }
+    if (Placeholder.ALL.isAcceptedBy(field)) {
+      roles.forEach(role -> names.add("all-" + role));
     }
     return Template.parse(yaml, names);
   }

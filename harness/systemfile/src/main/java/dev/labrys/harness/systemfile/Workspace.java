@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.Program;
@@ -92,15 +93,13 @@ public final class Workspace implements AutoCloseable {
     return new DescribedProgram(launcher, settings, SocketDialer.PLAIN);
   }
 
-  /// Returns the container image with which the nodes begin.
-  public ImageRecipe image(SystemUnderTest system, SystemSettings chosen) {
-    return image(system, chosen, new Releases(system.resolve(chosen.options())).initial());
-  }
-
-  /// Returns the container image of a release.
-  public ImageRecipe image(SystemUnderTest system, SystemSettings chosen, Release release) {
+  /// Returns the container image of a node.
+  ///
+  /// @param release empty for the one with which the nodes begin
+  public ImageRecipe image(SystemUnderTest system, SystemSettings chosen, NodeId node, Optional<Release> release) {
     Settings settings = resolve(system, chosen.options());
-    String image = imageName(system.recipe(), chosen);
+    Releases releases = new Releases(settings);
+    String image = imageName(system.recipe().of(node), chosen);
     return system
         .recipe()
         .factory()
@@ -108,7 +107,7 @@ public final class Workspace implements AutoCloseable {
         .orElseGet(() ->
             image.isEmpty()
                 ? new ImageRecipe.Host()
-                : ImageRecipe.of(new Releases(settings).image(release, image)));
+                : ImageRecipe.of(releases.image(release.orElseGet(releases::initial), image)));
   }
 
   private static String imageName(Recipe recipe, SystemSettings chosen) {

@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import java.util.Optional;
 import static dev.labrys.harness.systemfile.Servers.action;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,7 +46,7 @@ final class EtcdInContainersTest {
   @Test
   void killedOrIsolatedLeaderIsReplacedAndRejoins() throws IOException {
     ImageRecipe recipe =
-        workspace.image(Systems.named("etcd"), SystemSettings.of(Deployment.CONTAINERS));
+        workspace.image(Systems.named("etcd"), SystemSettings.of(Deployment.CONTAINERS), NodeId.numbered(1), Optional.empty());
     Engine engine = Engine.find();
     Image image = new ImageBuild(engine).ensure(recipe);
     String run;

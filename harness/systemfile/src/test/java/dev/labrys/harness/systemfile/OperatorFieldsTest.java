@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -197,11 +198,11 @@ final class OperatorFieldsTest {
   void selectsImagesByTagOrByName() throws IOException {
     SystemUnderTest store = system(STORE + "image: vendor/store:v{version}");
 
-    assertThat(workspace.image(store, settings("downgrade-to=0.9.0")))
+    assertThat(workspace.image(store, settings("downgrade-to=0.9.0"), NodeId.numbered(1), Optional.empty()))
         .isEqualTo(ImageRecipe.of("vendor/store:v1.0.0"));
-    assertThat(workspace.image(store, settings("downgrade-to=0.9.0"), Release.OLDER))
+    assertThat(workspace.image(store, settings("downgrade-to=0.9.0"), NodeId.numbered(1), Optional.of(Release.OLDER)))
         .isEqualTo(ImageRecipe.of("vendor/store:v0.9.0"));
-    assertThat(workspace.image(store, settings("upgrade-to=mine:dev"), Release.NEWER))
+    assertThat(workspace.image(store, settings("upgrade-to=mine:dev"), NodeId.numbered(1), Optional.of(Release.NEWER)))
         .isEqualTo(ImageRecipe.of("mine:dev"));
   }
 

@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -108,7 +109,14 @@ final class SystemSchemaTest {
     return switch (field) {
       case DOWNGRADE -> type(Field.UPGRADE);
       case UPGRADE_BEFORE, UPGRADE_AFTER -> type(Field.SETUP);
-      case COMMANDS -> map(object(field.nested()));
+      case COMMANDS, GROUPS -> map(object(field.nested()));
+      case ROLES -> {
+        Map<String, Object> role = new HashMap<>(object(Stream.concat(field.nested().stream(), Roles.OWN_FIELDS.stream()).toList()));
+        // A file may inherit the number of nodes.
+        role.remove("required");
+        yield map(role);
+      }
+      case OTHER_NODES -> type(Field.FIRST_NODE);
       case SETTINGS -> map(keys(Setting.KEYS));
       case COMPOSE -> keys(ComposeSpec.FIELDS);
       case COMMANDS_EFFECTS -> list(constants(Runbook.Declaration.EFFECTS));

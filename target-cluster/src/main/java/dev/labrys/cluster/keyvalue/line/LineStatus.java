@@ -59,6 +59,21 @@ public final class LineStatus {
                 : OptionalLong.of(hash.hashCode())));
   }
 
+  /// Parses the reply to `groups`.
+  public static Map<String, NodeStatus> parseGroups(String reply) throws MalformedReplyException {
+    Map<String, NodeStatus> groups = new HashMap<>();
+    for (String group : reply.isBlank() ? new String[0] : reply.split(";", -1)) {
+      String[] words = group.strip().split(" ", 2);
+      Optional<NodeStatus> status = words.length < 2 ? Optional.empty() : parse(words[1]);
+      if (status.isEmpty() || groups.put(words[0], status.get()) != null) {
+        throw new MalformedReplyException(
+            "'ok %s' does not match 'ok GROUP leader|follower [TERM [COMMITTED]]; GROUP ...', with each group once"
+                .formatted(LineConnection.truncate(reply)));
+      }
+    }
+    return groups;
+  }
+
   /// Parses the reply to `hash`.
   public static ReplicaHash parseHash(String reply) throws MalformedReplyException {
     Matcher matcher = HASH.matcher(reply);

@@ -99,6 +99,9 @@ public final class Replicas {
     if (events.isRetired(node)) {
       return new Extent(true, "not audited (retired)");
     }
+    if (!events.groups().topology().servesClients(node)) {
+      return new Extent(true, "not audited (no clients)");
+    }
     if (events.entries(Entry.ReplicaAbsent.class).contains(new Entry.ReplicaAbsent(node))) {
       return new Extent(
           2 * events.entries(Entry.ReplicaAbsent.class).size() < record.setup().nodes().size(),

@@ -1,5 +1,6 @@
 package dev.labrys.checker.run.coverage;
 
+import java.util.SortedMap;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
@@ -39,7 +40,7 @@ public record Coverage(
             .mapToLong(fault -> fault.fault().nodes().size())
             .sum();
     return new Coverage(
-        Math.max(0, termsWithLeader(events) - 1),
+        termsWithLeader(events).values().stream().mapToLong(terms -> Math.max(0, terms - 1)).sum(),
         restarts + events.all(Entry.TriggerFired.class).size(),
         snapshots(events),
         injected.stream()
@@ -77,15 +78,22 @@ public record Coverage(
         : 1;
   }
 
-  /// Counts the terms that had a leader, except those that the audit has started. If terms are not
-  /// reported, each node that has led counts once.
-  static long termsWithLeader(RunEvents events) {
+  /// Counts the terms that had a leader in each group, except those that the audit has started. If
+  /// terms are not reported, each node that has led counts once.
+  static SortedMap<String, Long> termsWithLeader(RunEvents events) {
     long endNanos = events.start(Entry.Phase.REPLICA_AUDIT).orElse(Long.MAX_VALUE);
-    return events.leaderships().stream()
-        .filter(period -> period.interval().fromNanos() <= endNanos)
-        .map(period -> Map.entry(period.node(), period.term()))
-        .distinct()
-        .count();
+    SortedMap<String, Long> terms = new TreeMap<>();
+    events
+        .leadershipsByGroup()
+        .forEach((group, periods) ->
+            terms.put(
+                group,
+                periods.stream()
+                    .filter(period -> period.interval().fromNanos() <= endNanos)
+                    .map(period -> Map.entry(period.node(), period.term()))
+                    .distinct()
+                    .count()));
+    return terms;
   }
 
   /// Counts the snapshots that events show, and those that the statuses of real nodes show.

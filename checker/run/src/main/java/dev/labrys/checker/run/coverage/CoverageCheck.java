@@ -161,7 +161,8 @@ public final class CoverageCheck {
     if (overlapping == 0) {
       return vacuous("no fault under load", "no operation overlapped a fault");
     }
-    if (hasRivalClaims()) {
+    Failovers failovers = new Failovers(events);
+    if (failovers.hasRivalClaims()) {
       return CheckResult.StatusOnly.anomaly(
           CHECKER,
           "several leaders",
@@ -169,9 +170,7 @@ public final class CoverageCheck {
               + " targets of faults nor the failovers are known: check 'leader' in the system file,"
               + " or 'status'");
     }
-    long terms = Coverage.termsWithLeader(events);
-    // If the system does not report its leader, there are no known terms.
-    if (terms == 1 && expectsElection(faults)) {
+    if (failovers.haveLeadersStayed() && expectsElection(faults)) {
       return vacuous(
           "no leader change",
           "no fault caused a change of leader, so failover was not tested; make the run longer, or"
@@ -182,31 +181,7 @@ public final class CoverageCheck {
             .formatted(
                 overlapping,
                 faults.size() == 1 ? "the fault" : "one of %d faults".formatted(faults.size()),
-                terms == 0
-                    ? "the leaders are not known"
-                    : CheckResult.count(terms, "term") + " had a leader"));
-  }
-
-  /// Returns whether claims to lead are too many to be believed. Without terms, no invariant shows
-  /// that.
-  private boolean hasRivalClaims() {
-    Set<String> claimants = new HashSet<>();
-    long balance = 0;
-    for (Timed<Entry.Polled> poll : events.all(Entry.Polled.class)) {
-      claimants.remove(poll.entry().node());
-      if (poll.entry()
-          .status()
-          .filter(status -> status.isLeader() && !status.hasTerm())
-          .isPresent()) {
-        claimants.add(poll.entry().node());
-      }
-      if (!claimants.isEmpty()
-          && events.faults().stream()
-              .noneMatch(fault -> fault.overlaps(poll.nanos(), poll.nanos()))) {
-        balance += claimants.size() > 1 ? 1 : -1;
-      }
-    }
-    return balance > 0;
+                failovers.describe()));
   }
 
   /// Returns whether the faults should have caused an election. A sole voter has no failover to

@@ -220,7 +220,7 @@ final class FaultLeaks {
   }
 
   /// Returns whether `cut` leaves `node` alone, or in a part with fewer than half of the nodes.
-  /// Exactly half may be a flexible quorum.
+  /// Exactly half may be a flexible quorum, and fewer may be the quorum of a group.
   private boolean lacksQuorum(String node, RecordedFault cut) {
     List<String> part = new ArrayList<>(List.of(node));
     for (int next = 0; next < part.size(); next++) {
@@ -234,7 +234,7 @@ final class FaultLeaks {
         }
       }
     }
-    return part.size() == 1 || 2 * part.size() < nodes.size();
+    return part.size() == 1 || (2 * part.size() < nodes.size() && record.events().groups().topology().isSingleGroup());
   }
 
   /// Returns whether the commit index of `node` has passed a write that began during the cut.

@@ -1,5 +1,7 @@
 package dev.labrys.checker.run.liveness;
 
+import dev.labrys.history.record.Groups;
+import dev.labrys.history.record.Topology;
 import static dev.labrys.history.record.RecordedFault.NEVER;
 
 import dev.labrys.checker.run.excuse.HostStalls;
@@ -46,6 +48,8 @@ import java.util.stream.Collectors;
 /// at 9.1 s. There is a window with the core n1 and n2 from 2.1 s to 9.0 s, and there are windows
 /// with all three nodes before 2.0 s and after 9.1 s. A slow disk at n3 would leave no window in
 /// between, because n3 could stay the leader and hold up the others.
+///
+/// In a cluster with several [groups][Topology], each needs its own quorum instead of the majority.
 public final class Health {
   /// Defines which faults are too mild to end a window: delays of up to the election timeout
   /// divided by this number, and clock drifts of up to its reciprocal.
@@ -60,6 +64,7 @@ public final class Health {
   private final List<Timed<Entry.Polled>> polls;
   private final Set<String> withoutClients = new HashSet<>();
   private final long quietNanos;
+  private final List<Topology.Group> groups;
   private boolean awaitsPolls;
 
   private enum State {
@@ -82,6 +87,10 @@ public final class Health {
   public Health(RunEvents events) {
     this.events = events;
     this.setup = events.setup();
+    groups = new ArrayList<>(events.groups().all());
+    if (groups.isEmpty() || setup.nodes().stream().anyMatch(events::hasReportedStatus)) {
+      groups.add(events.groups().topology().group(Groups.MAIN, setup.nodes()));
+    }
     faults = events.faults().stream().filter(this::disturbs).toList();
     membershipChanges =
         faults.stream().filter(fault -> fault.has(FaultEffect.CHANGES_MEMBERSHIP)).toList();
@@ -115,6 +124,19 @@ public final class Health {
   public List<Window> judgedWindows() {
     return windows(
         events.start(Entry.Phase.LOAD).orElse(0), events.loadEndNanos(), setup.recoveryNanos());
+  }
+
+  /// Returns the periods that would be [#judgedWindows] if only `group` had to make progress.
+  List<Window> judgedWindowsOf(Topology.Group group) {
+    List<Topology.Group> needed = new ArrayList<>(List.of(group));
+    for (int next = 0; next < needed.size(); next++) {
+      List<String> dependencies = needed.get(next).rule().dependencies();
+      groups.stream()
+          .filter(other -> dependencies.stream().anyMatch(other::isNamed) && !needed.contains(other))
+          .forEach(needed::add);
+    }
+    return windows(
+        events.start(Entry.Phase.LOAD).orElse(0), events.loadEndNanos(), setup.recoveryNanos(), needed);
   }
 
   /// Returns the total time of the suitable [#judgedWindows], without host stalls.
@@ -161,6 +183,10 @@ public final class Health {
 
   /// Returns the parts of the windows between two times that last at least `minNanos`.
   public List<Window> windows(long fromNanos, long toNanos, long minNanos) {
+    return windows(fromNanos, toNanos, minNanos, groups);
+  }
+
+  private List<Window> windows(long fromNanos, long toNanos, long minNanos, List<Topology.Group> needed) {
     List<Window> windows = new ArrayList<>();
     List<Span> active = new ArrayList<>();
     int next = 0;
@@ -172,7 +198,7 @@ public final class Health {
           active.add(spans.get(next++));
         }
         active.removeIf(span -> span.toNanos() <= start);
-        new Moment(active).window(start, end).ifPresent(windows::add);
+        new Moment(active, start).window(end, needed).ifPresent(windows::add);
       }
     }
     return windows;
@@ -318,24 +344,31 @@ public final class Health {
   private final class Moment {
     private final Map<State, Set<String>> parts = new EnumMap<>(State.class);
 
-    Moment(List<Span> active) {
+    private final long fromNanos;
+
+    /// The start of the oldest fault that is still active.
+    private final long disturbedNanos;
+
+    Moment(List<Span> active, long fromNanos) {
+      this.fromNanos = fromNanos;
+      this.disturbedNanos = active.isEmpty() ? fromNanos : active.getFirst().fromNanos();
       active.forEach(
           span -> parts.computeIfAbsent(span.state(), _ -> new HashSet<>()).addAll(span.parts()));
     }
 
-    Optional<Window> window(long fromNanos, long toNanos) {
+    Optional<Window> window(long toNanos, List<Topology.Group> needed) {
       return setup.nodes().stream()
           .map(this::healthyPeers)
-          .filter(this::isAble)
+          .filter(part -> isUndisturbed(part) && needed.stream().allMatch(each -> hasQuorum(each, part)))
           .findFirst()
-          .map(group ->
+          .map(part ->
               new Window(
                   fromNanos,
                   toNanos,
-                  select(node -> group.contains(node) && !is(State.MAYBE_REMOVED, node)),
-                  group.size() == setup.nodes().size(),
-                  !withoutClients.containsAll(group)
-                      && group.stream().noneMatch(node -> is(State.IMPAIRED, "clients>" + node))))
+                  select(node -> part.contains(node) && !is(State.MAYBE_REMOVED, node)),
+                  part.size() == setup.nodes().size(),
+                  !withoutClients.containsAll(part)
+                      && part.stream().noneMatch(node -> is(State.IMPAIRED, "clients>" + node))))
           .filter(window -> window.hasClients() || setup.promises(Tolerance.IDLE_PERIODS));
     }
 
@@ -346,22 +379,39 @@ public final class Health {
               && !is(State.IMPAIRED, peer + ">" + node));
     }
 
-    /// Returns whether `group` is a connected majority that the other nodes can't disturb. This
-    /// assumes the worst configuration: a doubtful vote counts only if it is outside the group.
-    private boolean isAble(Set<String> group) {
-      Set<String> others = select(node -> !group.contains(node));
-      long votes = group.stream().filter(node -> !is(State.MAYBE_NO_VOTE, node)).count();
-      long missingVotes = others.stream().filter(node -> !is(State.NO_VOTE, node)).count();
-      return (others.isEmpty() || votes > missingVotes)
-          && group.stream().allMatch(node -> healthyPeers(node).containsAll(group))
-          && others.stream().allMatch(other -> isHarmless(other, group));
+    /// Returns whether the nodes of `part` are connected, and the other nodes can't disturb them.
+    private boolean isUndisturbed(Set<String> part) {
+      return part.stream().allMatch(node -> healthyPeers(node).containsAll(part))
+          && setup.nodes().stream().allMatch(other -> part.contains(other) || isHarmless(other, part));
     }
 
-    private boolean isHarmless(String other, Set<String> group) {
+    /// Returns whether `part` has enough members of `group`. This assumes the worst configuration:
+    /// a doubtful vote counts only if it is outside that part.
+    private boolean hasQuorum(Topology.Group group, Set<String> part) {
+      if (part.containsAll(group.members())) {
+        return true;
+      }
+      long votes =
+          group.members().stream().filter(node -> part.contains(node) && !is(State.MAYBE_NO_VOTE, node)).count();
+      long missingVotes =
+          group.members().stream().filter(node -> !part.contains(node) && !is(State.NO_VOTE, node)).count();
+      return (group.rule().quorum() == Topology.Rule.MAJORITY ? votes > missingVotes : votes >= group.quorum())
+          && (!group.rule().needsInSync() || wasInSync());
+    }
+
+    /// Returns whether all nodes had a bound to catch up before the active faults began, and no
+    /// other fault has occurred since.
+    private boolean wasInSync() {
+      return spans.stream()
+          .noneMatch(span ->
+              span.toNanos() <= fromNanos && span.toNanos() > disturbedNanos - setup.recoveryNanos());
+    }
+
+    private boolean isHarmless(String other, Set<String> part) {
       return is(State.SILENT, other)
-          || group.stream().allMatch(node -> is(State.SILENT, other + ">" + node))
+          || part.stream().allMatch(node -> is(State.SILENT, other + ">" + node))
           || (setup.promises(Tolerance.PARTIAL_PARTITIONS)
-              && group.stream().allMatch(node -> is(State.SILENT, node + ">" + other)));
+              && part.stream().allMatch(node -> is(State.SILENT, node + ">" + other)));
     }
 
     private boolean is(State state, String part) {

@@ -1,5 +1,9 @@
 package dev.labrys.checker.run.liveness;
 
+import java.util.function.Predicate;
+import java.util.TreeMap;
+import java.util.HashSet;
+import dev.labrys.history.record.Groups;
 import dev.labrys.checker.run.crash.Crashes;
 import dev.labrys.checker.run.liveness.Obligation.Kind;
 import dev.labrys.history.Interval;
@@ -45,10 +49,8 @@ final class Ledger {
   /// For each obligation, the last request of each function that has failed since it was last met.
   private final Map<Obligation, SequencedMap<String, Request>> failedRequests = new HashMap<>();
 
-  private final Map<String, Replica> replicas = new HashMap<>();
-  private boolean hasSeenLeader;
-  private long term = -1;
-  private long electedNanos;
+  private final Map<String, Group> groups = new TreeMap<>();
+  private final Predicate<String> isJudged;
 
   /// The indexes of one node.
   private static final class Replica {
@@ -66,10 +68,20 @@ final class Ledger {
 
   /// @param senders for each kind of request that the workload has, the nodes whose clients send it
   Ledger(RunEvents events, Window window, Map<Kind, Set<String>> senders) {
+    this(events, window, senders, _ -> true);
+  }
+
+  /// Creates a ledger for a window in which only one group must make progress.
+  Ledger(RunEvents events, Window window, String group) {
+    this(events, window, Map.of(), group::equals);
+  }
+
+  private Ledger(RunEvents events, Window window, Map<Kind, Set<String>> senders, Predicate<String> isJudged) {
+    this.isJudged = isJudged;
     this.events = events;
     this.setup = events.setup();
     this.window = window;
-    window.core().stream().filter(events::hasReportedStatus).forEach(this::replica);
+    window.core().stream().filter(events::hasReportedStatus).forEach(group(Groups.MAIN)::replica);
     if (window.hasClients()) {
       senders.entrySet().stream()
           .filter(kind -> kind.getValue().stream().anyMatch(this::isEntitled))
@@ -104,7 +116,7 @@ final class Ledger {
 
   /// Returns whether each node of the core that has a status has caught up with a leader.
   boolean hasCaughtUp() {
-    return replicas.values().stream().allMatch(replica -> replica.hasCaughtUp);
+    return groups.values().stream().flatMap(group -> group.replicas.values().stream()).allMatch(replica -> replica.hasCaughtUp);
   }
 
   void accept(Request request) {
@@ -113,7 +125,7 @@ final class Ledger {
         OperationEffects.isLocking(request.function())
             && request.outcome() instanceof Outcome.Failed
             && request.reason() == FailureReason.UNSPECIFIED;
-    if (window.hasClients() && !mayBeRefusal) {
+    if (window.hasClients() && !mayBeRefusal && isJudged.test(Groups.MAIN)) {
       Kind.of(request).ifPresent(kind -> accept(kind, request));
     }
   }
@@ -206,79 +218,32 @@ final class Ledger {
       return;
     }
     switch (timed.entry()) {
-      case Entry.Polled poll when window.core().contains(poll.node()) -> onPoll(nanos, poll);
+      case Entry.Polled poll -> events.groups().split(nanos, poll).forEach((name, own) -> onPoll(nanos, name, own));
       case Entry.RoleChanged role when role.isLeader() && window.core().contains(role.node()) ->
-          onLeader(nanos, role.term());
-      case Entry.AdminRequest request when window.isWhole() && window.hasClients() ->
+          group(Groups.MAIN).onLeader(nanos, role.term());
+      case Entry.AdminRequest request when window.isWhole() && window.hasClients() && isJudged.test(Groups.MAIN) ->
           onAdminRequest(nanos, request);
       default -> {}
     }
   }
 
-  /// Counts a poll as an attempt of its node to catch up. The attempt succeeds if the node has
-  /// advanced, or has applied all committed entries and the whole log of the leader.
-  private void onPoll(long nanos, Entry.Polled poll) {
-    Obligation catchUp = new Obligation(Kind.CATCH_UP, poll.node(), "");
-    if (poll.status().isEmpty()) {
-      if (events.hasReportedStatus(poll.node())) {
-        fail(catchUp, nanos, nanos, () -> "it is running, but does not report its status");
-      }
+  private void onPoll(long nanos, String name, Entry.Polled poll) {
+    boolean isInCore = window.core().contains(poll.node());
+    if (!isJudged.test(name)) {
       return;
     }
-    NodeStatus status = poll.status().get();
-    if (status.isLeader()) {
-      onLeader(nanos, status.term());
+    Group group = group(name);
+    // A healthy node may still lead while it is being removed.
+    if (!group.isMain() && (isInCore || window.isWhole())) {
+      group.onClaim(nanos, poll);
     }
-    long applied = status.log().progress();
-    Replica replica = replica(poll.node());
-    replica.known =
-        Math.max(
-            Math.max(applied, status.log().committed()),
-            status.isLeader() ? status.log().last() : -1);
-    long due = replicas.values().stream().mapToLong(each -> each.known).max().orElseThrow();
-    long target = Math.min(replica.target, due);
-    boolean hasReached = applied < 0 || applied >= target;
-    long before = replica.applied.orElse(applied);
-    replica.target = hasReached ? Long.MAX_VALUE : target;
-    replica.applied = OptionalLong.of(Math.max(applied, before));
-    replica.hasCaughtUp |=
-        hasReached
-            && hasSeenLeader
-            && replicas.values().stream().allMatch(each -> each.applied.isPresent());
-    if (hasReached || applied > before) {
-      succeed(catchUp, nanos, nanos);
-    } else {
-      fail(catchUp, nanos, nanos, () -> StallDiagnosis.describeLag(status.log(), target));
+    if (isInCore) {
+      group.onPoll(nanos, poll);
     }
   }
 
-  private Replica replica(String node) {
-    return replicas.computeIfAbsent(node, _ -> new Replica());
-  }
-
-  /// Counts each term with a leader as an attempt, which succeeds if the leader lasts.
-  private void onLeader(long nanos, long ledTerm) {
-    hasSeenLeader = true;
-    if (ledTerm == NodeStatus.NO_TERM) {
-      // Without terms, a deposed leader's claim can't be told from a new one.
-      return;
-    }
-    Obligation leader = Obligation.of(Kind.LASTING_LEADER);
-    if (nanos - electedNanos
-            >= Math.min(
-                STABLE_ELECTIONS * setup.electionNanos(),
-                Liveness.patienceNanos(setup.recoveryNanos()))
-        && ledTerm == term) {
-      succeed(leader, nanos, nanos);
-    }
-    if (ledTerm > term) {
-      // A leader from before the window may well be deposed by a node that has returned.
-      if (term >= 0 && electedNanos > window.fromNanos() + setup.electionNanos()) {
-        fail(leader, electedNanos, nanos, () -> "the last of their successors led term " + ledTerm);
-      }
-      term = ledTerm;
-      electedNanos = nanos;
-    }
+  private Group group(String name) {
+    return groups.computeIfAbsent(name, Group::new);
   }
 
   private void onAdminRequest(long nanos, Entry.AdminRequest request) {
@@ -333,5 +298,103 @@ final class Ledger {
 
   private long lastSuccess(Obligation obligation) {
     return lastSuccesses.getOrDefault(obligation, window.fromNanos());
+  }
+
+  /// The obligations of one group, or of the cluster's plain statuses.
+  private final class Group {
+    private final String name;
+    private final Map<String, Replica> replicas = new HashMap<>();
+    private final Set<String> claimants = new HashSet<>();
+    private boolean hasSeenLeader;
+    private long term = -1;
+    private long electedNanos;
+
+    Group(String name) {
+      this.name = name;
+    }
+
+    boolean isMain() {
+      return name.equals(Groups.MAIN);
+    }
+
+    /// Counts a poll as an attempt to find a leader. The requests of clients show whether the whole
+    /// cluster has one, but they may never concern a particular group.
+    void onClaim(long nanos, Entry.Polled poll) {
+      Obligation leader = new Obligation(Kind.LEADER, "", name);
+      claimants.remove(poll.node());
+      if (poll.status().filter(NodeStatus::isLeader).isPresent()) {
+        claimants.add(poll.node());
+        succeed(leader, nanos, nanos);
+      } else if (claimants.isEmpty() && poll.status().isPresent()) {
+        fail(leader, nanos, nanos, () -> poll.node() + " answers, but does not lead it");
+      }
+    }
+
+  /// Counts a poll as an attempt of its node to catch up. The attempt succeeds if the node has
+  /// advanced, or has applied all committed entries and the whole log of the leader.
+  void onPoll(long nanos, Entry.Polled poll) {
+    Obligation catchUp = new Obligation(Kind.CATCH_UP, poll.node(), name);
+    if (poll.status().isEmpty()) {
+      if (!isMain() || events.hasReportedStatus(poll.node())) {
+        fail(catchUp, nanos, nanos, () -> "it is running, but does not report its status");
+      }
+      return;
+    }
+    NodeStatus status = poll.status().get();
+    if (status.isLeader()) {
+      onLeader(nanos, status.term());
+    }
+    long applied = status.log().progress();
+    Replica replica = replica(poll.node());
+    replica.known =
+        Math.max(
+            Math.max(applied, status.log().committed()),
+            status.isLeader() ? status.log().last() : -1);
+    long due = replicas.values().stream().mapToLong(each -> each.known).max().orElseThrow();
+    long target = Math.min(replica.target, due);
+    boolean hasReached = applied < 0 || applied >= target;
+    long before = replica.applied.orElse(applied);
+    replica.target = hasReached ? Long.MAX_VALUE : target;
+    replica.applied = OptionalLong.of(Math.max(applied, before));
+    replica.hasCaughtUp |=
+        hasReached
+            && hasSeenLeader
+            && replicas.values().stream().allMatch(each -> each.applied.isPresent());
+    if (hasReached || applied > before) {
+      succeed(catchUp, nanos, nanos);
+    } else {
+      fail(catchUp, nanos, nanos, () -> StallDiagnosis.describeLag(status.log(), target));
+    }
+  }
+
+  Replica replica(String node) {
+    return replicas.computeIfAbsent(node, _ -> new Replica());
+  }
+
+  /// Counts each term with a leader as an attempt, which succeeds if the leader lasts.
+  void onLeader(long nanos, long ledTerm) {
+    hasSeenLeader = true;
+    if (ledTerm == NodeStatus.NO_TERM) {
+      // Without terms, a deposed leader's claim can't be told from a new one.
+      return;
+    }
+    Obligation leader = new Obligation(Kind.LASTING_LEADER, "", name);
+    if (nanos - electedNanos
+            >= Math.min(
+                STABLE_ELECTIONS * setup.electionNanos(),
+                Liveness.patienceNanos(setup.recoveryNanos()))
+        && ledTerm == term) {
+      succeed(leader, nanos, nanos);
+    }
+    if (ledTerm > term) {
+      // A leader from before the window may well be deposed by a node that has returned.
+      if (term >= 0 && electedNanos > window.fromNanos() + setup.electionNanos()) {
+        fail(leader, electedNanos, nanos, () -> "the last of their successors led term " + ledTerm);
+      }
+      term = ledTerm;
+      electedNanos = nanos;
+    }
+  }
+
   }
 }

@@ -1,5 +1,6 @@
 package dev.labrys.checker.run.liveness;
 
+import dev.labrys.history.record.Topology;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
@@ -108,6 +109,11 @@ public final class Liveness {
   private List<CheckResult> check() {
     List<Window> windows = health.judgedWindows();
     windows.forEach(this::judge);
+    for (Topology.Group group : events.groups().all()) {
+      health.judgedWindowsOf(group).stream()
+          .filter(window -> !windows.contains(window))
+          .forEach(window -> judge(new Ledger(events, window, group.name())));
+    }
     checkStarts();
     Optional<Window> last = health.windowUntil(events.loadEndNanos());
     if (events.start(Entry.Phase.QUIET).isEmpty()) {
@@ -138,10 +144,14 @@ public final class Liveness {
         : List.copyOf(violations.values());
   }
 
+  private void judge(Window window) {
+    judge(new Ledger(events, window, senders));
+  }
+
   /// Judges one window. It reports at most one violation, because a cluster that is stuck fails at
   /// many obligations.
-  private void judge(Window window) {
-    Ledger ledger = new Ledger(events, window, senders);
+  private void judge(Ledger ledger) {
+    Window window = ledger.window();
     feed(ledger, window.fromNanos(), window.toNanos());
     // A request that outlasts the window has failed in it, if it has waited for a bound by then.
     slowRequests.stream()
@@ -213,6 +223,7 @@ public final class Liveness {
     } else {
       String diagnosis =
           StallDiagnosis.of(events, window, debt.fromNanos, proof.toNanos())
+              .filter(_ -> debt.obligation.isRequest() || debt.obligation.key().isEmpty())
               .map(text -> "; " + text)
               .orElse("");
       String evidence =

@@ -31,6 +31,7 @@ public final class LivenessWatch {
   private final Map<Obligation.Kind, Set<String>> senders = new ConcurrentHashMap<>();
   private final Set<Obligation.Kind> served = ConcurrentHashMap.newKeySet();
   private final Map<String, NodeState> states = new ConcurrentHashMap<>();
+  private final Map<String, Set<String>> groups = new ConcurrentHashMap<>();
   private final AtomicBoolean isHealthStale = new AtomicBoolean(true);
   private Health health;
   private Optional<Ledger> ledger = Optional.empty();
@@ -58,6 +59,8 @@ public final class LivenessWatch {
     boolean isChange =
         switch (timed.entry()) {
           case Entry.FaultChanged _, Entry.ErrorInjected _, Entry.PhaseStarted _ -> true;
+          case Entry.GroupsReported report ->
+              report.statuses().filter(all -> !all.keySet().equals(groups.put(report.node(), all.keySet()))).isPresent();
           case Entry.Polled poll -> states.put(poll.node(), poll.state()) != poll.state();
           default -> false;
         };
@@ -135,6 +138,11 @@ public final class LivenessWatch {
         .filter(debt ->
             nowNanos - debt.fromNanos < 2 * boundNanos && debts(nowNanos).anyMatch(debt::equals))
         .isPresent();
+  }
+
+  /// Returns whether an outage is proven, and something has been failing for two bounds.
+  public boolean isStuck() {
+    return violated.isPresent() && debts(nowNanos).anyMatch(debt -> nowNanos - debt.fromNanos >= 2 * boundNanos);
   }
 
   /// Returns the last request of each obligation that has been failing since before `nanos`.

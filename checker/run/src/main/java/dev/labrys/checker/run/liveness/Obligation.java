@@ -8,7 +8,8 @@ import java.util.Optional;
 /// Something that a cluster owes in a [Window].
 ///
 /// @param node the node that owes it; empty for the cluster as a whole
-/// @param key the object of a request, such as `key 3 of register`; empty for any
+/// @param key the object of a request, such as `key 3 of register`, or for other kinds the name of
+///   a group; empty for any
 public record Obligation(Kind kind, String node, String key) {
   /// Orders obligations so that a likely cause precedes its symptoms: an outage of the whole
   /// cluster, a stuck replica, and the rest.
@@ -21,6 +22,7 @@ public record Obligation(Kind kind, String node, String key) {
   enum Kind {
     WRITE(Violation.Kind.NO_RECOVERY, "recovery"),
     READ(Violation.Kind.NO_RECOVERY, "recovery"),
+    LEADER(Violation.Kind.NO_RECOVERY, "recovery"),
     CATCH_UP(Violation.Kind.STUCK_REPLICA, "replicas"),
     LASTING_LEADER(Violation.Kind.UNSTABLE_LEADERSHIP, "leadership"),
     MEMBERSHIP_CHANGE(Violation.Kind.FAILED_ADMIN_OPERATION, "membership change"),
@@ -62,11 +64,13 @@ public record Obligation(Kind kind, String node, String key) {
   String describeFailure() {
     String scope =
         (key.isEmpty() ? "" : " of " + key) + (node.isEmpty() ? "" : " by a client of " + node);
+    String group = key.isEmpty() ? "" : " in group " + key;
     return switch (kind) {
       case WRITE -> "no write%s succeeded".formatted(scope);
       case READ -> "no read%s succeeded".formatted(scope);
-      case CATCH_UP -> node + " made no progress";
-      case LASTING_LEADER -> "one leader after another was deposed";
+      case LEADER -> "no leader was seen" + group;
+      case CATCH_UP -> node + " made no progress" + group;
+      case LASTING_LEADER -> "one leader after another was deposed" + group;
       case MEMBERSHIP_CHANGE, LEADERSHIP_TRANSFER -> "every %s failed".formatted(kind.property);
     };
   }

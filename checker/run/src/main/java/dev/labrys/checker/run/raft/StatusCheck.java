@@ -1,5 +1,9 @@
 package dev.labrys.checker.run.raft;
 
+import dev.labrys.checker.result.Violation;
+import dev.labrys.history.record.Groups;
+import java.util.Comparator;
+import java.util.TreeMap;
 import static dev.labrys.history.record.FaultEffect.CHANGES_MEMBERSHIP;
 import static dev.labrys.history.record.FaultEffect.DELAYS_WRITES;
 import static dev.labrys.history.record.FaultEffect.FAILS_WRITES;
@@ -23,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// Turns the polled statuses of real nodes into events for the [Invariants]: terms, roles, commit
-/// indexes and hashes of the state machine. Not thread-safe.
+/// indexes and hashes of the state machine. Each group is checked on its own. Not thread-safe.
 ///
 /// A status does not say whether the node has restarted since the last one, or what it has
 /// persisted. This class assumes whatever is in the node's favor.
@@ -35,8 +39,10 @@ public final class StatusCheck {
   private static final long MAX_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final RunEvents events;
-  private final RaftCheck check;
-  private final Map<String, Reports> reports = new HashMap<>();
+  private final Map<String, Group> groups = new TreeMap<>();
+
+  /// The invariants of one group, and what each of its members has reported.
+  private record Group(RaftCheck check, Map<String, Reports> reports) {}
 
   /// What one node has reported.
   private static final class Reports {
@@ -60,7 +66,6 @@ public final class StatusCheck {
 
   public StatusCheck(RunEvents events) {
     this.events = events;
-    this.check = new RaftCheck(events, Set.of(Feature.STATE, Feature.UNORDERED), _ -> false);
   }
 
   /// Checks all statuses of a run.
@@ -72,25 +77,55 @@ public final class StatusCheck {
 
   /// Returns the first violation, if there is one so far.
   public Optional<CheckResult> result() {
-    return check.checkResults().stream().findFirst();
+    return groups.entrySet().stream()
+        .flatMap(group ->
+            group.getValue().check().checkResults().stream().limit(1).map(result -> naming(group.getKey(), result)))
+        .max(Comparator.comparing(CheckResult::status));
+  }
+
+  private static CheckResult naming(String group, CheckResult result) {
+    return group.equals(Groups.MAIN)
+        ? result
+        : result
+            .violation()
+            .<CheckResult>map(found ->
+                new CheckResult.Violated(
+                    result.checker(),
+                    new Violation(
+                        found.property(),
+                        found.kind(),
+                        found.nodes(),
+                        found.timeNanos(),
+                        "in group %s, %s".formatted(group, found.evidence()))))
+            .orElse(result);
   }
 
   /// Checks the next entry of a run.
   public void accept(Timed<?> timed) {
     if (timed.entry() instanceof Entry.Polled polled
         && events.setup().nodes().contains(polled.node())) {
-      Reports earlier = reports.computeIfAbsent(polled.node(), _ -> new Reports());
-      earlier.wasDown |= polled.state() == NodeState.STOPPED;
-      polled.status().ifPresent(status -> accept(timed.nanos(), polled.node(), status, earlier));
-      earlier.pollNanos = timed.nanos();
+      events.groups().split(timed.nanos(), polled).forEach((name, own) -> accept(timed.nanos(), group(name), own));
     }
   }
 
-  private void accept(long nanos, String node, NodeStatus status, Reports earlier) {
+  private Group group(String name) {
+    return groups.computeIfAbsent(
+        name,
+        _ -> new Group(new RaftCheck(events, Set.of(Feature.STATE, Feature.UNORDERED), _ -> false), new HashMap<>()));
+  }
+
+  private void accept(long nanos, Group group, Entry.Polled polled) {
+    Reports earlier = group.reports().computeIfAbsent(polled.node(), _ -> new Reports());
+    earlier.wasDown |= polled.state() == NodeState.STOPPED;
+    polled.status().ifPresent(status -> accept(group.check(), nanos, polled.node(), status, earlier));
+    earlier.pollNanos = nanos;
+  }
+
+  private void accept(RaftCheck check, long nanos, String node, NodeStatus status, Reports earlier) {
     int number = events.setup().nodes().indexOf(node) + 1;
     long clockNanos = events.origin().monotonicNanos() + nanos;
     if (!status.hasTerm()) {
-      checkHash(clockNanos, number, status);
+      checkHash(check, clockNanos, number, status);
       return;
     }
     if (isBehind(status, earlier.last) && mayHaveRestarted(node, earlier, nanos)) {
@@ -115,7 +150,7 @@ public final class StatusCheck {
             Event.State.UNKNOWN_VOTE,
             role,
             Math.max(Event.State.UNKNOWN_COMMIT, status.log().committed())));
-    checkHash(clockNanos, number, status);
+    checkHash(check, clockNanos, number, status);
     if (status.term() != earlier.last.term()) {
       earlier.termSinceNanos = nanos;
     } else if (nanos - earlier.termSinceNanos >= PERSIST_TIMEOUT_NANOS) {
@@ -127,7 +162,7 @@ public final class StatusCheck {
     earlier.wasDown = false;
   }
 
-  private void checkHash(long clockNanos, int number, NodeStatus status) {
+  private static void checkHash(RaftCheck check, long clockNanos, int number, NodeStatus status) {
     status
         .hash()
         .ifPresent(hash ->

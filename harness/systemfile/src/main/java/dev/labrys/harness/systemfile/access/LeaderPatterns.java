@@ -29,7 +29,8 @@ public record LeaderPatterns(Pattern leads, Optional<Pattern> term) {
     return second.equals(first) ? first : new NodeStatus(false, second.term(), -1);
   }
 
-  private NodeStatus parse(String text) {
+  /// Returns the status in a text that was written at one time, such as a line of a log.
+  public NodeStatus parse(String text) {
     long number =
         term.flatMap(pattern -> pattern.matcher(text).results().findFirst())
             .map(match -> match.group(1))

@@ -1,0 +1,115 @@
+package dev.labrys.checker.run.coverage;
+
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.Groups;
+import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.Timed;
+import dev.labrys.history.record.Topology;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// Which groups of a run have changed their leader.
+final class Failovers {
+  /// The most groups that are listed by name.
+  private static final int MAX_NAMES = 6;
+
+  private final RunEvents events;
+  private final SortedMap<String, Long> terms;
+
+  Failovers(RunEvents events) {
+    this.events = events;
+    this.terms = Coverage.termsWithLeader(events);
+  }
+
+  /// Returns whether leaders are known, and none has changed.
+  boolean haveLeadersStayed() {
+    return Collections.max(terms.values()) == 1;
+  }
+
+  /// Returns whether claims to lead are too many to be believed. Without terms, no invariant shows
+  /// that.
+  boolean hasRivalClaims() {
+    Map<String, Set<String>> claimants = new HashMap<>();
+    Map<String, Long> balances = new HashMap<>();
+    for (Timed<Entry.Polled> poll : events.all(Entry.Polled.class)) {
+      claimants.values().forEach(nodes -> nodes.remove(poll.entry().node()));
+      events
+          .groups()
+          .split(poll.nanos(), poll.entry())
+          .forEach((group, own) -> {
+            if (own.status().filter(status -> status.isLeader() && !status.hasTerm()).isPresent()) {
+              claimants.computeIfAbsent(group, _ -> new HashSet<>()).add(own.node());
+            }
+          });
+      claimants.values().removeIf(Set::isEmpty);
+      if (!claimants.isEmpty()
+          && events.faults().stream().noneMatch(fault -> fault.overlaps(poll.nanos(), poll.nanos()))) {
+        claimants.forEach((group, nodes) -> balances.merge(group, nodes.size() > 1 ? 1L : -1L, Long::sum));
+      }
+    }
+    return balances.values().stream().anyMatch(balance -> balance > 0);
+  }
+
+  /// Returns a clause such as `3 terms had a leader`, or for several groups `the leader changed in
+  /// quorum (role controller) and 2 of 6 groups of partition (role broker)`.
+  String describe() {
+    if (Collections.max(terms.values()) == 0) {
+      return "the leaders are not known";
+    }
+    if (terms.containsKey(Groups.MAIN)) {
+      return CheckResult.count(Collections.max(terms.values()), "term") + " had a leader";
+    }
+    List<Topology.Group> groups = events.groups().all();
+    Map<String, List<Topology.Group>> families =
+        groups.stream()
+            .collect(Collectors.groupingBy(Topology.Group::family, TreeMap::new, Collectors.toList()));
+    if (families.size() > MAX_NAMES) {
+      families = Map.of("", groups);
+    }
+    List<String> changed = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    families.forEach((family, all) -> {
+      long count = all.stream().filter(group -> terms.getOrDefault(group.name(), 0L) > 1).count();
+      (count == 0 ? others : changed).add(name(family, count, all) + roles(all));
+    });
+    if (changed.isEmpty()) {
+      return "no group changed its leader";
+    }
+    return "the leader changed in "
+        + String.join(" and in ", changed)
+        + (others.isEmpty() ? "" : "; no failover was seen in " + String.join(" or in ", others));
+  }
+
+  private static String name(String family, long changed, List<Topology.Group> all) {
+    if (all.size() == 1) {
+      return all.getFirst().name();
+    }
+    String groups = "%d %s".formatted(all.size(), (family + " groups").strip());
+    if (changed == 0) {
+      return "the " + groups;
+    }
+    return changed == all.size() ? "all " + groups : changed + " of " + groups;
+  }
+
+  private String roles(List<Topology.Group> groups) {
+    List<String> roles =
+        groups.stream()
+            .flatMap(group -> group.members().stream())
+            .flatMap(node -> events.groups().topology().roleOf(node).stream())
+            .map(Topology.Role::name)
+            .distinct()
+            .toList();
+    return roles.isEmpty() || roles.equals(List.of(groups.getFirst().name()))
+        ? ""
+        : " (%s %s)".formatted(roles.size() == 1 ? "role" : "roles", String.join(", ", roles));
+  }
+}

@@ -1,0 +1,177 @@
+package dev.labrys.harness.systemfile;
+
+import dev.labrys.cluster.ClientFactory;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.keyvalue.MalformedReplyException;
+import dev.labrys.cluster.keyvalue.line.LineConnection;
+import dev.labrys.cluster.keyvalue.line.LineStatus;
+import dev.labrys.history.record.Groups;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.Topology;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Asks the nodes of a system file for their status and their groups, by the means that the file
+/// declares. This class is thread-safe.
+final class StatusRequests {
+  /// The minimum timeout of requests with TLS, which may include a handshake.
+  private static final Duration TLS_TIMEOUT = Duration.ofMillis(600);
+
+  private static final NodeStatus FOLLOWER = new NodeStatus(false, NodeStatus.NO_TERM, -1);
+
+  private final Recipe file;
+  private final SystemSettings system;
+  private final Endpoints endpoints;
+  private final Supplier<Optional<ClientFactory>> clients;
+  private final Function<NodeId, Map<String, List<String>>> placeholders;
+
+  /// The first malformed reply of each node.
+  private final Map<NodeId, String> malformed = new ConcurrentSkipListMap<>();
+
+  /// The named fields in the latest status of each node.
+  private final Map<NodeId, Map<String, String>> fields = new ConcurrentSkipListMap<>();
+
+  /// The groups that the logs of each role have mentioned.
+  private final Map<String, Set<String>> loggedGroups = new ConcurrentHashMap<>();
+
+  private final Set<String> allGroups = ConcurrentHashMap.newKeySet();
+
+  /// @param clients supplies the Java client, if that and not a gateway asks the nodes
+  StatusRequests(
+      Recipe file,
+      SystemSettings system,
+      Endpoints endpoints,
+      Supplier<Optional<ClientFactory>> clients,
+      Function<NodeId, Map<String, List<String>>> placeholders) {
+    this.file = file;
+    this.system = system;
+    this.endpoints = endpoints;
+    this.clients = clients;
+    this.placeholders = placeholders;
+  }
+
+  @FunctionalInterface
+  private interface Request<T> {
+    Optional<T> send(Duration timeout) throws IOException;
+  }
+
+  /// See [Program#status]. A cluster with roles has no leader of its own.
+  Optional<NodeStatus> status(Runbook.Node node, Duration timeout) {
+    ServerFields server = file.server();
+    boolean hasOnlyGroups = (server.answersGroups() || server.logsGroups()) && !server.reportsStatus();
+    return file.roles().all().isEmpty() && !hasOnlyGroups
+        ? send(node, timeout, limit -> requestStatus(node, limit))
+        : Optional.empty();
+  }
+
+  /// See [Program#groups].
+  Optional<SortedMap<String, NodeStatus>> groups(Runbook.Node node, Duration timeout) {
+    return send(node, timeout, limit -> requireNames(requestGroups(node, limit))).map(TreeMap::new);
+  }
+
+  private <T> Optional<T> send(Runbook.Node node, Duration timeout, Request<T> request) {
+    boolean isTooShort = system.credentials().tls().isPresent() && timeout.compareTo(TLS_TIMEOUT) < 0;
+    try {
+      return request.send(isTooShort ? TLS_TIMEOUT : timeout);
+    } catch (MalformedReplyException e) {
+      malformed.putIfAbsent(node.id(), String.valueOf(e.getMessage()));
+      return Optional.empty();
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<NodeStatus> requestStatus(Runbook.Node node, Duration timeout) throws IOException {
+    ServerFields server = file.of(node.id()).server();
+    if (server.leader().isPresent() && !server.logsGroups()) {
+      return Optional.of(endpoints.role(server.leader().get(), node, placeholders.apply(node.id()), timeout));
+    }
+    Optional<ClientFactory> factory = clients.get();
+    if (factory.isPresent()) {
+      return factory.get().status(node.address(Program.CLIENT_PORT), system);
+    }
+    String reply = endpoints.send(node.id(), node.address(Program.CLIENT_PORT), "status", timeout);
+    Optional<NodeStatus> status = LineStatus.parse(reply);
+    if (status.isEmpty()) {
+      throw new MalformedReplyException(
+          "%s answered 'ok %s' to 'status', which does not match '%s'"
+              .formatted(node.id(), LineConnection.truncate(reply), LineStatus.SYNTAX));
+    }
+    fields.put(node.id(), LineStatus.fields(reply));
+    return status;
+  }
+
+  private Optional<Map<String, NodeStatus>> requestGroups(Runbook.Node node, Duration timeout) throws IOException {
+    ServerFields server = file.of(node.id()).server();
+    String role = file.roles().nameOf(node.id());
+    if (server.logsGroups()) {
+      Map<String, NodeStatus> groups =
+          new HashMap<>(endpoints.loggedGroups(server.leader().orElseThrow(), node, placeholders.apply(node.id())));
+      // A follower may never mention a group, so all nodes of the role count as its members.
+      Set<String> known = loggedGroups.computeIfAbsent(role, _ -> ConcurrentHashMap.newKeySet());
+      known.addAll(groups.keySet());
+      known.forEach(group -> groups.putIfAbsent(group, FOLLOWER));
+      return Optional.of(groups);
+    }
+    if (!server.answersGroups()) {
+      return server.reportsStatus() && !role.isEmpty()
+          ? requestStatus(node, timeout).map(status -> Map.of(role, status))
+          : Optional.empty();
+    }
+    Optional<ClientFactory> factory = clients.get();
+    return factory.isPresent()
+        ? factory.get().groups(node.address(Program.CLIENT_PORT), role, timeout)
+        : Optional.of(
+            LineStatus.parseGroups(endpoints.send(node.id(), node.address(Program.CLIENT_PORT), "groups", timeout)));
+  }
+
+  private Optional<Map<String, NodeStatus>> requireNames(Optional<Map<String, NodeStatus>> groups)
+      throws MalformedReplyException {
+    for (String name : groups.orElse(Map.of()).keySet()) {
+      if (!allGroups.contains(name)) {
+        admit(name);
+      }
+    }
+    return groups;
+  }
+
+  private synchronized void admit(String group) throws MalformedReplyException {
+    if (!Topology.isGroupName(group)) {
+      throw new MalformedReplyException(
+          "a node has reported the group '%s', but a name has only letters, digits, '_', '-' and '.'"
+              .formatted(LineConnection.truncate(group)));
+    }
+    if (allGroups.size() == Groups.MAX_GROUPS && !allGroups.contains(group)) {
+      throw new MalformedReplyException("the nodes have reported more than %d groups".formatted(Groups.MAX_GROUPS));
+    }
+    allGroups.add(group);
+  }
+
+  /// Returns a named field in the latest status of a node.
+  Optional<String> field(NodeId node, String name) {
+    return Optional.ofNullable(fields.getOrDefault(node, Map.of()).get(name));
+  }
+
+  /// Returns a named field of the first node that has reported it.
+  Optional<String> field(String name) {
+    return fields.keySet().stream().flatMap(node -> field(node, name).stream()).findFirst();
+  }
+
+  List<String> malformed() {
+    return List.copyOf(malformed.values());
+  }
+}

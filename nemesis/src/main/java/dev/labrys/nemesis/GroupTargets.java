@@ -1,0 +1,151 @@
+package dev.labrys.nemesis;
+
+import dev.labrys.cluster.Cluster;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Program;
+import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.Topology;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/// Resolves the targets that refer to a role or a group. If a cluster has no leader of its own, a
+/// target such as `leader` or `minority` refers to a random group.
+final class GroupTargets {
+  private static final Set<Target.Role> MINORITIES =
+      EnumSet.of(
+          Target.Role.MINORITY, Target.Role.MINORITY_WITH_LEADER, Target.Role.MINORITY_WITHOUT_LEADER);
+
+  private final Cluster cluster;
+  private final Topology topology;
+  private final TargetResolver targets;
+
+  /// The nodes that have reported each group. One that is down now is still a member.
+  private final Map<String, Set<String>> members = new ConcurrentHashMap<>();
+
+  private volatile Map<String, NodeId> leaders = Map.of();
+
+  GroupTargets(Cluster cluster, TargetResolver targets) {
+    this.cluster = cluster;
+    this.topology = cluster.topology();
+    this.targets = targets;
+  }
+
+  /// Returns whether resolving `fault` depends on a [#refresh].
+  boolean concerns(Fault fault) {
+    return !topology.isSingleGroup()
+        && fault.links().isEmpty()
+        && fault.find(FaultOption.TARGET).filter(target -> !(target instanceof Target.Named)).isPresent();
+  }
+
+  /// Asks all nodes for their groups. This method blocks, and is thread-safe.
+  void refresh() {
+    Map<String, NodeId> found = new HashMap<>();
+    Map<String, Long> terms = new HashMap<>();
+    for (NodeId node : topology.reportsGroups() ? cluster.nodes() : List.<NodeId>of()) {
+      Map<String, NodeStatus> statuses = cluster.groups(node, Program.STATUS_TIMEOUT).orElseGet(TreeMap::new);
+      statuses.forEach((group, status) -> {
+        members.computeIfAbsent(group, _ -> ConcurrentHashMap.newKeySet()).add(node.name());
+        if (status.isLeader() && status.term() > terms.getOrDefault(group, Long.MIN_VALUE)) {
+          terms.put(group, status.term());
+          found.put(group, node);
+        }
+      });
+    }
+    leaders = found;
+  }
+
+  /// Requires that `state` leaves a quorum of the cluster and of each group untouched.
+  void requireQuorums(DesiredState state) throws MissedException {
+    String problem = "together with the other faults, it would leave fewer than %d healthy nodes%s";
+    int majority = cluster.constraints().minUntouched();
+    if (state.untouched(cluster.nodes()) < majority) {
+      throw new MissedException(problem.formatted(majority, ""));
+    }
+    for (Topology.Group group : all()) {
+      if (state.untouched(nodesOf(group)) < group.quorum()) {
+        throw new MissedException(problem.formatted(group.quorum(), " in " + group.name()));
+      }
+    }
+  }
+
+  private List<Topology.Group> all() {
+    return topology.groups(members);
+  }
+
+  private static List<NodeId> nodesOf(Topology.Group group) {
+    return group.members().stream().map(NodeId::new).toList();
+  }
+
+  /// Returns `fault` with the names of nodes as its target, if that refers to a group.
+  ///
+  /// @param hasOwnLeader whether the nodes report a status for the whole cluster
+  Fault narrow(Fault fault, boolean hasOwnLeader) throws MissedException {
+    if (!concerns(fault)) {
+      return fault;
+    }
+    Target target = fault.get(FaultOption.TARGET);
+    if (target instanceof Target.Drawn(List<Target.Choice> choices)) {
+      target = targets.draw(choices);
+    }
+    if (target instanceof Target.Scoped(Target.Role role, String scope)) {
+      target = pick(role, select(role, scope));
+    } else if (target instanceof Target.Role role
+        && role != Target.Role.ONE
+        && role != Target.Role.ALL
+        && !hasOwnLeader
+        && !all().isEmpty()) {
+      target = pick(role, all());
+    }
+    return fault.with(FaultOption.TARGET, target);
+  }
+
+  /// Returns the groups that `scope` names. The leaders of a role are those of its groups.
+  private List<Topology.Group> select(Target.Role role, String scope) throws MissedException {
+    List<Topology.Group> groups = all();
+    List<Topology.Group> selected = new ArrayList<>(groups);
+    selected.removeIf(group -> !group.isNamed(scope));
+    Optional<Topology.Role> named = topology.roles().stream().filter(each -> each.name().equals(scope)).findFirst();
+    if (selected.isEmpty() && named.isPresent()) {
+      List<String> nodes = named.get().nodes();
+      return TargetResolver.needsLeader(role)
+          ? groups.stream().filter(group -> !Collections.disjoint(group.members(), nodes)).toList()
+          : List.of(topology.group(scope, nodes));
+    }
+    if (selected.isEmpty()) {
+      throw new MissedException(
+          "no node has reported a group %s; there are %s"
+              .formatted(scope, groups.stream().map(Topology.Group::family).distinct().toList()));
+    }
+    return selected;
+  }
+
+  /// Draws a family first, so that one quorum of controllers weighs as much as all its shards.
+  private Target pick(Target.Role role, List<Topology.Group> groups) throws MissedException {
+    boolean isMinority = MINORITIES.contains(role);
+    List<Topology.Group> tolerant = groups.stream().filter(group -> group.spare() > 0).toList();
+    Map<String, List<Topology.Group>> families =
+        (isMinority && !tolerant.isEmpty() ? tolerant : groups)
+            .stream().collect(Collectors.groupingBy(Topology.Group::family, TreeMap::new, Collectors.toList()));
+    Topology.Group group = targets.anyOf(targets.anyOf(List.copyOf(families.values())));
+    List<NodeId> nodes = nodesOf(group);
+    // As for a system without statuses, a random node stands in for a leader that is not reported.
+    Optional<NodeId> leader =
+        members.containsKey(group.name())
+            ? Optional.ofNullable(leaders.get(group.name()))
+            : Optional.of(targets.anyOf(nodes));
+    if (leader.isEmpty() && TargetResolver.needsLeader(role)) {
+      throw new MissedException("the group %s has no leader".formatted(group.name()));
+    }
+    List<NodeId> picked = targets.among(nodes).pick(role, leader);
+    return Target.of(isMinority ? picked.subList(0, Math.clamp(group.spare(), 1, picked.size())) : picked);
+  }
+}
