@@ -36,11 +36,14 @@ public final class KafkaClients implements ClientFactory {
   }
 
   @Override
-  public Client client(SequencedMap<NodeId, Address> nodes, Client.Routing routing, SystemSettings settings) {
+  public Client client(
+      SequencedMap<NodeId, Address> nodes, Client.Routing routing, SystemSettings settings) {
     Map<String, Object> config =
         Map.of(
-            "bootstrap.servers", nodes.values().stream().map(Address::toString).collect(Collectors.joining(",")),
-            "enable.metrics.push", false);
+            "bootstrap.servers",
+            nodes.values().stream().map(Address::toString).collect(Collectors.joining(",")),
+            "enable.metrics.push",
+            false);
     int partitions = Integer.parseInt(settings.options().text("partitions"));
     try {
       ensureTopic(config, partitions);
@@ -48,12 +51,6 @@ public final class KafkaClients implements ClientFactory {
       throw new UncheckedIOException(e);
     }
     return new StreamClient(config, partitions, settings);
-  }
-
-  /// Kafka's clients find the leader of each partition themselves.
-  @Override
-  public Client.Routing routing() {
-    return Client.Routing.LEADER;
   }
 
   @Override
@@ -66,7 +63,8 @@ public final class KafkaClients implements ClientFactory {
   }
 
   /// Creates the topic, as soon as enough brokers have registered.
-  private synchronized void ensureTopic(Map<String, Object> config, int partitions) throws IOException {
+  private synchronized void ensureTopic(Map<String, Object> config, int partitions)
+      throws IOException {
     if (hasTopic) {
       return;
     }

@@ -17,7 +17,9 @@ public final class KafkaNode {
       properties.append(Files.readString(Path.of(file))).append('\n');
     }
     String file = Files.writeString(Path.of("server.properties"), properties).toString();
-    String[] format = {"format", "--ignore-formatted", "--cluster-id", CLUSTER_ID, "--config", file};
+    String[] format = {
+      "format", "--ignore-formatted", "--cluster-id", CLUSTER_ID, "--config", file
+    };
     if (StorageTool.execute(format, System.out) != 0) {
       throw new IOException("could not format the storage");
     }

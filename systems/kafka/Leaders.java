@@ -68,11 +68,13 @@ final class Leaders implements Closeable {
   /// Returns the status of a broker in each partition. It leads one if it tells the offsets for the
   /// epoch in its own metadata.
   Map<String, NodeStatus> ofPartitions() throws IOException {
-    AbstractRequest describe = new MetadataRequest.Builder(List.of(KafkaClients.TOPIC), false).build(METADATA_VERSION);
+    AbstractRequest describe =
+        new MetadataRequest.Builder(List.of(KafkaClients.TOPIC), false).build(METADATA_VERSION);
     Map<Integer, Integer> epochs = new HashMap<>();
     ListOffsetsTopic topic = new ListOffsetsTopic().setName(KafkaClients.TOPIC);
     for (MetadataResponsePartition partition :
-        ((MetadataResponse) send(describe)).data().topics().stream().flatMap(each -> each.partitions().stream()).toList()) {
+        ((MetadataResponse) send(describe))
+            .data().topics().stream().flatMap(each -> each.partitions().stream()).toList()) {
       epochs.put(partition.partitionIndex(), partition.leaderEpoch());
       topic
           .partitions()
@@ -88,10 +90,14 @@ final class Leaders implements Closeable {
             .build(LIST_OFFSETS_VERSION);
     Map<String, NodeStatus> groups = new HashMap<>();
     for (ListOffsetsPartitionResponse partition :
-        ((ListOffsetsResponse) send(list)).topics().stream().flatMap(each -> each.partitions().stream()).toList()) {
+        ((ListOffsetsResponse) send(list))
+            .topics().stream().flatMap(each -> each.partitions().stream()).toList()) {
       groups.put(
           "partition." + partition.partitionIndex(),
-          new NodeStatus(partition.errorCode() == Errors.NONE.code(), epochs.get(partition.partitionIndex()), -1));
+          new NodeStatus(
+              partition.errorCode() == Errors.NONE.code(),
+              epochs.get(partition.partitionIndex()),
+              -1));
     }
     return groups;
   }
@@ -105,7 +111,11 @@ final class Leaders implements Closeable {
     ByteBuffer body = request.serializeWithHeader(header);
     socket
         .getOutputStream()
-        .write(ByteBuffer.allocate(Integer.BYTES + body.remaining()).putInt(body.remaining()).put(body).array());
+        .write(
+            ByteBuffer.allocate(Integer.BYTES + body.remaining())
+                .putInt(body.remaining())
+                .put(body)
+                .array());
     DataInputStream in = new DataInputStream(socket.getInputStream());
     int size = in.readInt();
     if (size < 0 || size > MAX_RESPONSE_BYTES) {

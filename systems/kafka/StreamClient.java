@@ -94,7 +94,9 @@ final class StreamClient implements Client {
     long deadline = System.nanoTime() + timeout.toNanos();
     return Value.of(
         producer
-            .send(new ProducerRecord<>(KafkaClients.TOPIC, partition(key).partition(), name(key), message.asLong()))
+            .send(
+                new ProducerRecord<>(
+                    KafkaClients.TOPIC, partition(key).partition(), name(key), message.asLong()))
             .get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)
             .offset());
   }
@@ -104,8 +106,16 @@ final class StreamClient implements Client {
     seek(key, cursor.next());
     List<Value> messages = new ArrayList<>();
     long next = fetch(key, cursor.next(), messages);
-    cursors.put(key, new Cursor(next, messages.isEmpty() ? cursor.received() : messages.getLast().field("offset")));
-    return new Value.MapOf(Map.of(Value.of("after"), cursor.received(), Value.of("messages"), new Value.Sequence(messages)));
+    cursors.put(
+        key,
+        new Cursor(
+            next, messages.isEmpty() ? cursor.received() : messages.getLast().field("offset")));
+    return new Value.MapOf(
+        Map.of(
+            Value.of("after"),
+            cursor.received(),
+            Value.of("messages"),
+            new Value.Sequence(messages)));
   }
 
   private Value read(Value key, Duration timeout) throws TimeoutException {
@@ -127,13 +137,19 @@ final class StreamClient implements Client {
   }
 
   /// Adds the messages of a log that arrive next, and returns the offset to fetch after them. If
-  /// the partition has been truncated, the consumer starts again, and repeated offsets are left out.
+  /// the partition has been truncated, the consumer starts again, and repeated offsets are left
+  /// out.
   private long fetch(Value key, long from, List<Value> messages) {
     long next = from;
     for (ConsumerRecord<String, Long> record : consumer.poll(POLL_TIME)) {
       if (record.offset() >= next && name(key).equals(record.key())) {
         messages.add(
-            new Value.MapOf(Map.of(Value.of("offset"), Value.of(record.offset()), Value.of("value"), Value.of(record.value()))));
+            new Value.MapOf(
+                Map.of(
+                    Value.of("offset"),
+                    Value.of(record.offset()),
+                    Value.of("value"),
+                    Value.of(record.value()))));
       }
       next = Math.max(next, record.offset() + 1);
     }

@@ -73,7 +73,7 @@ member-format: "{number}@{dial}"
 # A broker opens its ports only once it has reached the controllers.
 ready: "labrys: starting Kafka"
 start-timeout: 2m
-client: {class: KafkaClients, classpath: ["{build}", "{classpath}"]}
+client: {class: KafkaClients, classpath: ["{build}", "{classpath}"], finds-leader: true}
 operations: [stream]
 workload: "stream:keys=6"
 # The fetch timeout of 2 s, and an election timeout of up to 2 s.

@@ -53,6 +53,7 @@ func main() {
 			"work-queue.requeue": c.connected(gateway.Operation(c.requeue)),
 			"work-queue.read":    c.connected(gateway.Operation(c.readQueue)),
 			"status":             a.status,
+			"groups":             groups,
 			"hash":               hash,
 			"setup":              a.connected(gateway.Words(-1, a.setup)),
 			"transfer":           a.connected(gateway.Words(1, a.transfer)),

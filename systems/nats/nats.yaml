@@ -56,6 +56,7 @@ credentials: [tls, server-name, password]
 operations: [key-value, stream, work-queue]
 workload: stream
 status: true
+group-status: true
 admin: [members, transfer, snapshot, prefix, hash]
 files:
   log: jetstream/*/streams/labrys/msgs/*.blk

@@ -22,7 +22,9 @@ import java.util.stream.Collectors;
 final class GroupTargets {
   private static final Set<Target.Role> MINORITIES =
       EnumSet.of(
-          Target.Role.MINORITY, Target.Role.MINORITY_WITH_LEADER, Target.Role.MINORITY_WITHOUT_LEADER);
+          Target.Role.MINORITY,
+          Target.Role.MINORITY_WITH_LEADER,
+          Target.Role.MINORITY_WITHOUT_LEADER);
 
   private final Cluster cluster;
   private final Topology topology;
@@ -43,7 +45,10 @@ final class GroupTargets {
   boolean concerns(Fault fault) {
     return !topology.isSingleGroup()
         && fault.links().isEmpty()
-        && fault.find(FaultOption.TARGET).filter(target -> !(target instanceof Target.Named)).isPresent();
+        && fault
+            .find(FaultOption.TARGET)
+            .filter(target -> !(target instanceof Target.Named))
+            .isPresent();
   }
 
   /// Asks all nodes for their groups. This method blocks, and is thread-safe.
@@ -51,7 +56,8 @@ final class GroupTargets {
     Map<String, NodeId> found = new HashMap<>();
     Map<String, Long> terms = new HashMap<>();
     for (NodeId node : topology.reportsGroups() ? cluster.nodes() : List.<NodeId>of()) {
-      Map<String, NodeStatus> statuses = cluster.groups(node, Program.STATUS_TIMEOUT).orElseGet(TreeMap::new);
+      Map<String, NodeStatus> statuses =
+          cluster.groups(node, Program.STATUS_TIMEOUT).orElseGet(TreeMap::new);
       statuses.forEach((group, status) -> {
         members.computeIfAbsent(group, _ -> ConcurrentHashMap.newKeySet()).add(node.name());
         if (status.isLeader() && status.term() > terms.getOrDefault(group, Long.MIN_VALUE)) {
@@ -113,7 +119,8 @@ final class GroupTargets {
     List<Topology.Group> groups = all();
     List<Topology.Group> selected = new ArrayList<>(groups);
     selected.removeIf(group -> !group.isNamed(scope));
-    Optional<Topology.Role> named = topology.roles().stream().filter(each -> each.name().equals(scope)).findFirst();
+    Optional<Topology.Role> named =
+        topology.roles().stream().filter(each -> each.name().equals(scope)).findFirst();
     if (selected.isEmpty() && named.isPresent()) {
       List<String> nodes = named.get().nodes();
       return TargetResolver.needsLeader(role)
@@ -134,7 +141,10 @@ final class GroupTargets {
     List<Topology.Group> tolerant = groups.stream().filter(group -> group.spare() > 0).toList();
     Map<String, List<Topology.Group>> families =
         (isMinority && !tolerant.isEmpty() ? tolerant : groups)
-            .stream().collect(Collectors.groupingBy(Topology.Group::family, TreeMap::new, Collectors.toList()));
+            .stream()
+                .collect(
+                    Collectors.groupingBy(
+                        Topology.Group::family, TreeMap::new, Collectors.toList()));
     Topology.Group group = targets.anyOf(targets.anyOf(List.copyOf(families.values())));
     List<NodeId> nodes = nodesOf(group);
     // As for a system without statuses, a random node stands in for a leader that is not reported.
@@ -146,6 +156,7 @@ final class GroupTargets {
       throw new MissedException("the group %s has no leader".formatted(group.name()));
     }
     List<NodeId> picked = targets.among(nodes).pick(role, leader);
-    return Target.of(isMinority ? picked.subList(0, Math.clamp(group.spare(), 1, picked.size())) : picked);
+    return Target.of(
+        isMinority ? picked.subList(0, Math.clamp(group.spare(), 1, picked.size())) : picked);
   }
 }

@@ -186,7 +186,8 @@ final class Rollouts {
                 cluster.state(node) == NodeState.RUNNING
                     && (hasStatus
                         ? cluster.status(node).isPresent() && cluster.leader().isPresent()
-                        : !cluster.servingNodes().contains(node) || cluster.as(Cluster.Operated.class).access(node).acceptsClients())),
+                        : !cluster.servingNodes().contains(node)
+                            || cluster.as(Cluster.Operated.class).access(node).acceptsClients())),
         _ -> {
           if (hasRejoined.get() || obstacle.isPresent() || timeline.nowNanos() >= deadlineNanos) {
             next.run();

@@ -1,8 +1,8 @@
 package dev.labrys.nemesis;
 
-import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.history.record.Topology;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -41,7 +41,8 @@ public sealed interface Target {
     public Scoped {
       if (role == Role.ACTOR || role == Role.PEER || !Topology.isGroupName(scope)) {
         throw new InvalidInputException(
-            "expected a target such as one@ROLE or leader@GROUP, not \"%s@%s\"".formatted(role, scope));
+            "expected a target such as one@ROLE or leader@GROUP, not \"%s@%s\""
+                .formatted(role, scope));
       }
     }
 
@@ -124,7 +125,8 @@ public sealed interface Target {
   default List<String> scopes() {
     return switch (this) {
       case Scoped(Role _, String scope) -> List.of(scope);
-      case Drawn(List<Choice> choices) -> choices.stream().flatMap(choice -> choice.target().scopes().stream()).toList();
+      case Drawn(List<Choice> choices) ->
+          choices.stream().flatMap(choice -> choice.target().scopes().stream()).toList();
       case Role _, Named _ -> List.of();
     };
   }

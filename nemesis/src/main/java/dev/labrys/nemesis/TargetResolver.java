@@ -144,8 +144,7 @@ final class TargetResolver {
   }
 
   /// Returns the nodes of a role, the leader first if it includes the leader.
-  List<NodeId> pick(Target.Role role, Optional<NodeId> leader)
-      throws MissedException {
+  List<NodeId> pick(Target.Role role, Optional<NodeId> leader) throws MissedException {
     int majority = nodes.size() / 2 + 1;
     return switch (role) {
       case ONE -> shuffled().subList(0, 1);

@@ -1,9 +1,9 @@
 package dev.labrys.cluster;
 
-import java.time.Duration;
-import java.util.Map;
 import dev.labrys.history.PublicApi;
 import dev.labrys.history.record.NodeStatus;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -18,8 +18,8 @@ public interface ClientFactory {
   Client client(
       SequencedMap<NodeId, Address> nodes, Client.Routing routing, SystemSettings settings);
 
-  /// Returns the routing of a run that chooses none. Return [Client.Routing#LEADER] to test a
-  /// driver that finds the leader by itself.
+  /// Returns the routing of a run that chooses none, if this is in a user's Java file. Return
+  /// [Client.Routing#LEADER] to test a driver that finds the leader by itself.
   default Client.Routing routing() {
     return Client.Routing.OWN_NODE;
   }

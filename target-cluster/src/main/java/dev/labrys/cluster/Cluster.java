@@ -1,12 +1,11 @@
 package dev.labrys.cluster;
 
-import java.util.SortedMap;
-import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.Topology;
 import dev.labrys.history.record.UnexpectedExit;
 import dev.labrys.history.record.node.Situation;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;

@@ -1,10 +1,9 @@
 package dev.labrys.cluster;
 
-import java.util.SortedMap;
-import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.ReplicaHash;
+import dev.labrys.history.record.Topology;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;

@@ -1,7 +1,5 @@
 package dev.labrys.cluster;
 
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.record.FaultEffect;
@@ -14,6 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -89,7 +89,8 @@ public record Runbook(
 
     /// Returns the last line about each topic, among those that contain `pattern` in the node's
     /// output since its last start. Every call must pass the same arguments.
-    default Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic) throws IOException {
+    default Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic)
+        throws IOException {
       throw new IOException("can't follow the log of " + id());
     }
   }
@@ -237,7 +238,8 @@ public record Runbook(
   public void perform(List<Step> steps, List<Node> nodes) throws IOException {
     long deadline = nodes.getFirst().ticker().nanos() + timeout().toNanos();
     for (Step step : steps) {
-      List<Node> eligible = nodes.stream().filter(node -> step.isEligible().test(node.id())).toList();
+      List<Node> eligible =
+          nodes.stream().filter(node -> step.isEligible().test(node.id())).toList();
       if (step.isOnEachNode() || eligible.isEmpty()) {
         for (Node node : eligible) {
           performOnAny(step, List.of(node), deadline);

@@ -1,10 +1,9 @@
 package dev.labrys.harness.experiment;
 
-import dev.labrys.cluster.Program;
-import java.util.SortedMap;
 import dev.labrys.checker.run.crash.CrashPatterns;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Timeline;
@@ -25,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -189,7 +189,8 @@ final class ClusterMonitor implements AutoCloseable {
   String leader() {
     RunEvents events = recorder.events();
     List<String> nodes = events.setup().nodes();
-    if (nodes.stream().noneMatch(events::hasReportedStatus) && nodes.stream().anyMatch(events.groups()::hasReported)) {
+    if (nodes.stream().noneMatch(events::hasReportedStatus)
+        && nodes.stream().anyMatch(events.groups()::hasReported)) {
       long led =
           watches.values().stream()
               .flatMap(watch -> watch.groups.stream())

@@ -1,14 +1,9 @@
 package dev.labrys.harness.experiment;
 
-import dev.labrys.cluster.NodeId;
-import java.util.Objects;
-import java.util.LinkedHashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.ImageRecipe;
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.container.ContainerCapabilities;
@@ -23,6 +18,11 @@ import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.systemfile.Workspace;
 import dev.labrys.history.Seed;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -77,7 +77,8 @@ record ContainerDriver(ClusterPlan plan, Workspace workspace) implements RealDri
         links ->
             ContainerCluster.start(
                 engine,
-                (node, release) -> Objects.requireNonNull(built.get(recipe(node, Optional.of(release)))),
+                (node, release) ->
+                    Objects.requireNonNull(built.get(recipe(node, Optional.of(release)))),
                 options.withLinks(links),
                 program));
   }

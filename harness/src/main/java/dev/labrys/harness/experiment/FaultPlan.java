@@ -1,6 +1,5 @@
 package dev.labrys.harness.experiment;
 
-import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
@@ -9,6 +8,7 @@ import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.record.Topology;
 import dev.labrys.nemesis.AvailabilityPlan;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultOption;
@@ -169,7 +169,9 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
             "%s: the cluster has only the nodes %s; other targets are %s"
                 .formatted(fault, nodes, Target.roles()));
       }
-      fault.find(FaultOption.TARGET).ifPresent(target -> requireScopes(target, experiment.cluster().topology()));
+      fault
+          .find(FaultOption.TARGET)
+          .ifPresent(target -> requireScopes(target, experiment.cluster().topology()));
     }
   }
 

@@ -156,7 +156,9 @@ public final class ManualRun {
   public void inject(Fault fault) throws IOException {
     fault.needs().forEach(cluster().capabilities()::require);
     long deadline = nowNanos() + TIMEOUT_NANOS;
-    while (fault.needsLeader() && cluster().leader().isEmpty() && cluster().topology().isSingleGroup()) {
+    while (fault.needsLeader()
+        && cluster().leader().isEmpty()
+        && cluster().topology().isSingleGroup()) {
       pause(deadline, fault + ": no leader was elected within 30 s");
     }
     int entry = started.join().nemesis().newEntry();

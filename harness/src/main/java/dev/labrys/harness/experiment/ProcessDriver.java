@@ -1,9 +1,9 @@
 package dev.labrys.harness.experiment;
 
-import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.cluster.process.ProcessCapabilities;
 import dev.labrys.cluster.process.ProcessCluster;

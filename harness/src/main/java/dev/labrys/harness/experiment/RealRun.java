@@ -1,8 +1,5 @@
 package dev.labrys.harness.experiment;
 
-import dev.labrys.history.record.Groups;
-import java.util.HashMap;
-import java.util.Map;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.crash.CrashPatterns;
 import dev.labrys.checker.run.crash.Crashes;
@@ -23,6 +20,7 @@ import dev.labrys.harness.experiment.store.RunSignature;
 import dev.labrys.history.Event;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.Groups;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.RunFiles;
 import dev.labrys.history.record.RunRecorder;
@@ -33,7 +31,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -231,7 +231,9 @@ final class RealRun {
         hasLeader |= status.filter(NodeStatus::isLeader).isPresent();
         cluster
             .groups(node, Program.STATUS_TIMEOUT)
-            .ifPresent(all -> all.forEach((group, own) -> isLed.merge(group, own.isLeader(), Boolean::logicalOr)));
+            .ifPresent(all ->
+                all.forEach(
+                    (group, own) -> isLed.merge(group, own.isLeader(), Boolean::logicalOr)));
       }
       hasStatus |= !isLed.isEmpty();
       hasLeader = isLed.isEmpty() ? hasLeader : !isLed.containsValue(false);
@@ -357,7 +359,8 @@ final class RealRun {
     Groups groups = recorder.events().groups();
     if (groups.topology().reportsGroups() && experiment.cluster().running().isEmpty()) {
       recorder.record(
-          new Entry.ReportsDeclared("groups", recorder.events().setup().nodes().stream().anyMatch(groups::hasReported)));
+          new Entry.ReportsDeclared(
+              "groups", recorder.events().setup().nodes().stream().anyMatch(groups::hasReported)));
     }
     if (!silent.isEmpty() && experiment.cluster().tested().reportsStatus()) {
       recorder.record(

@@ -1,6 +1,5 @@
 package dev.labrys.harness.experiment;
 
-import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Settings;
@@ -12,6 +11,7 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.Setup;
 import dev.labrys.history.record.Tolerance;
+import dev.labrys.history.record.Topology;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;

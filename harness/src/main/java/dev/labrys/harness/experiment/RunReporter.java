@@ -285,7 +285,9 @@ public final class RunReporter {
         .leadershipsByGroup()
         .forEach((group, periods) ->
             periods.forEach(period ->
-                terms.add(new RunReport.LeaderTerm(group, period.node(), period.term(), period.interval()))));
+                terms.add(
+                    new RunReport.LeaderTerm(
+                        group, period.node(), period.term(), period.interval()))));
     terms.sort(Comparator.comparingLong(term -> term.interval().fromNanos()));
     return terms;
   }

@@ -132,7 +132,9 @@ final class ReadyMadeSystemsTest {
   }
 
   private CommandLineResult run(String system) {
-    String options = "run --nodes 3 --faults none --time 3s --clients 3 --rate 50 --seed 1";
+    String options =
+        "run --nodes %d --faults none --time 3s --clients 3 --rate 50 --seed 1"
+            .formatted(Systems.named(system).sizeNearestTo(3));
     List<String> arguments = new ArrayList<>(List.of(options.split(" ", -1)));
     arguments.add(system);
     if (Systems.named(system).defaultWorkload().equals("mixed")) {

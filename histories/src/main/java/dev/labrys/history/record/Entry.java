@@ -140,7 +140,8 @@ public sealed interface Entry {
   /// A node's status in each of its groups has changed. This holds for its following polls.
   ///
   /// @param statuses empty if the node did not answer
-  record GroupsReported(String node, Optional<SortedMap<String, NodeStatus>> statuses) implements Entry {}
+  record GroupsReported(String node, Optional<SortedMap<String, NodeStatus>> statuses)
+      implements Entry {}
 
   /// A simulated node has gained or lost the leadership. Polling would miss short terms.
   record RoleChanged(String node, boolean isLeader, long term) implements Entry {}

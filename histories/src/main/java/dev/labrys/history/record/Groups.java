@@ -99,7 +99,9 @@ public final class Groups {
     if (report.isPresent()) {
       Optional<SortedMap<String, NodeStatus>> statuses = report.get().statuses();
       for (String group : statuses.isPresent() ? statuses.get().keySet() : groupsOf(poll.node())) {
-        polls.put(group, new Entry.Polled(poll.node(), poll.state(), statuses.map(all -> all.get(group))));
+        polls.put(
+            group,
+            new Entry.Polled(poll.node(), poll.state(), statuses.map(all -> all.get(group))));
       }
     }
     return polls;

@@ -1,7 +1,5 @@
 package dev.labrys.history.record;
 
-import java.util.SortedMap;
-import dev.labrys.history.Interval;
 import dev.labrys.history.record.NodePeriod.Condition;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
 
 /// The [entries][Entry] of a run so far, indexed for the checks. It only grows. This class is
 /// thread-safe.
@@ -74,7 +73,9 @@ public final class RunEvents {
           case STOPPED -> Condition.DOWN;
           case PAUSED -> Condition.PAUSED;
           case RUNNING ->
-              status.map(reported -> Condition.of(reported.isLeader())).orElseGet(() -> withoutStatus(node));
+              status
+                  .map(reported -> Condition.of(reported.isLeader()))
+                  .orElseGet(() -> withoutStatus(node));
         };
     periods.observe(nanos, node, condition, status.map(NodeStatus::term).orElse(0L));
   }

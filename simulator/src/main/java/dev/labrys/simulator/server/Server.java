@@ -1,6 +1,5 @@
 package dev.labrys.simulator.server;
 
-import java.util.function.UnaryOperator;
 import static dev.labrys.simulator.NodeDevices.LOOKAHEAD_NANOS;
 
 import dev.labrys.cluster.Address;
@@ -27,6 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// One incarnation of a node: its server, its gateway, and the connections of its clients.

@@ -1,6 +1,5 @@
 package dev.labrys.simulator.server;
 
-import java.util.function.UnaryOperator;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
@@ -47,6 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 

@@ -1,7 +1,5 @@
 package dev.labrys.cluster.container;
 
-import dev.labrys.cluster.Release;
-import java.util.function.BiFunction;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.ImageRecipe;
@@ -10,6 +8,7 @@ import dev.labrys.cluster.Links;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Release;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.machine.ClusterOptions;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /// A cluster of containers in a private network.
@@ -54,7 +54,11 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   /// The ports of each node, if the program needs common addresses.
   private final Map<NodeId, List<Integer>> uniquePorts = new TreeMap<>();
 
-  private ContainerCluster(Engine engine, BiFunction<NodeId, Release, Image> images, ClusterOptions options, Program program)
+  private ContainerCluster(
+      Engine engine,
+      BiFunction<NodeId, Release, Image> images,
+      ClusterOptions options,
+      Program program)
       throws IOException {
     super(engine.isLocal() ? options : options.providing(Set.of()), program);
     this.engine = engine;
@@ -77,7 +81,10 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
 
   /// Starts a cluster with an image for each node and [Release], all of which must exist.
   public static ContainerCluster start(
-      Engine engine, BiFunction<NodeId, Release, Image> images, ClusterOptions options, Program program)
+      Engine engine,
+      BiFunction<NodeId, Release, Image> images,
+      ClusterOptions options,
+      Program program)
       throws IOException {
     if (options.nodes().size() > MAX_NODES) {
       throw new IllegalArgumentException(
@@ -99,7 +106,8 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
     hasEventFiles =
         program.writesEvents()
             && engine.isLocal()
-            && NewContainer.canMount(engine, run, firstImage(options.nodes().getFirst()), options.folder());
+            && NewContainer.canMount(
+                engine, run, firstImage(options.nodes().getFirst()), options.folder());
     PrivateNetwork network = PrivateNetwork.create(engine, run, "");
     isNetworkLocal = network.isLocal();
     if (isNetworkLocal) {
@@ -136,7 +144,15 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
         usesHostNames() ? connectByName(node, options.nodes(), network) : Map.of();
     NodeSlot slot =
         new NodeSlot(
-            run, node, firstImage(node), network.name(), address, volume, mounts(node), hosts, hostPorts);
+            run,
+            node,
+            firstImage(node),
+            network.name(),
+            address,
+            volume,
+            mounts(node),
+            hosts,
+            hostPorts);
     NodeLog log = new NodeLog(options.folder().resolve(node + ".log"), program.crashMessages());
     add(node, new NodeContainer(engine, slot, log), listening, published);
   }

@@ -1,7 +1,5 @@
 package dev.labrys.cluster.machine;
 
-import java.util.SortedMap;
-import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
@@ -26,6 +24,7 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.Topology;
 import dev.labrys.history.record.UnexpectedExit;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -38,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -491,7 +491,8 @@ public abstract class MachineCluster<N extends MachineNode>
     }
 
     @Override
-    public Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic) throws IOException {
+    public Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic)
+        throws IOException {
       return cluster.liveLog(node).lastLines(pattern, topic);
     }
 

@@ -1,6 +1,5 @@
 package dev.labrys.cluster.running;
 
-import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
@@ -18,6 +17,7 @@ import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.host.ShutdownCleanup;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
+import dev.labrys.history.record.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,12 +1,9 @@
 package dev.labrys.cluster.watch;
 
-import dev.labrys.history.record.Groups;
-import java.util.function.UnaryOperator;
-import java.util.HashMap;
-import java.util.Map;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.labrys.history.record.Groups;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -16,8 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// A size-limited file that collects the output of a node across restarts.
@@ -108,7 +108,8 @@ public final class NodeLog {
   }
 
   /// See [dev.labrys.cluster.Runbook.Node#lastLines].
-  public synchronized Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic) throws IOException {
+  public synchronized Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic)
+      throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       in.skipNBytes(scanned);
       // This encoding has one character for each byte.

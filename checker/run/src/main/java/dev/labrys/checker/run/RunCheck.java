@@ -9,6 +9,7 @@ import dev.labrys.checker.result.Conclusion;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.coverage.CoverageCheck;
+import dev.labrys.checker.run.coverage.Failovers;
 import dev.labrys.checker.run.coverage.VersionCoverage;
 import dev.labrys.checker.run.crash.Crashes;
 import dev.labrys.checker.run.excuse.Continuation;
@@ -57,6 +58,7 @@ public record RunCheck(
           AuditCheck::check,
           Liveness::check,
           CoverageCheck::check,
+          Failovers::check,
           record -> VersionCoverage.check(record.events()),
           record -> HarnessCheck.check(record.events()));
 

@@ -1,6 +1,5 @@
 package dev.labrys.harness.report;
 
-import java.util.stream.Collectors;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Conclusion;
 import dev.labrys.checker.result.Violation;
@@ -12,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Everything that a run's report shows: its parameters, events and verdicts.
@@ -111,8 +111,15 @@ public record RunReport(
   public long failovers() {
     return leaderTerms.stream()
         .filter(term -> term.interval().fromNanos() < audit.fromNanos())
-        .collect(Collectors.groupingBy(LeaderTerm::group, Collectors.mapping(term -> Map.entry(term.node(), term.term()), Collectors.toSet())))
-        .values().stream().mapToLong(terms -> terms.size() - 1L).sum();
+        .collect(
+            Collectors.groupingBy(
+                LeaderTerm::group,
+                Collectors.mapping(
+                    term -> Map.entry(term.node(), term.term()), Collectors.toSet())))
+        .values()
+        .stream()
+        .mapToLong(terms -> terms.size() - 1L)
+        .sum();
   }
 
   /// Returns the time for which the load ran.

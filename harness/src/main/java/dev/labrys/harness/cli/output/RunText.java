@@ -3,6 +3,7 @@ package dev.labrys.harness.cli.output;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.audit.AuditCheck;
+import dev.labrys.checker.run.coverage.Failovers;
 import dev.labrys.checker.run.crash.Crashes;
 import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.checker.run.liveness.Liveness;
@@ -188,6 +189,7 @@ public final class RunText {
       } else if (result.status() == Status.VALID) {
         switch (result.checker()) {
           case Liveness.CHECKER -> out.field("liveness", result.reason());
+          case Failovers.CHECKER -> out.field("failovers", result.reason());
           case Excuses.CHECKER -> out.field("excused", result.reason());
           case AuditCheck.CHECKER -> describeAudit().ifPresent(checked::add);
           default -> {}

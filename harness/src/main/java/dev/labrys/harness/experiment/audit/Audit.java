@@ -180,7 +180,8 @@ public final class Audit {
   ///
   /// @param nonLocal the reads that can't be performed locally
   private List<Action> probes(List<Action> nonLocal) {
-    if (events.setup().has(Guarantee.VIRTUAL_TIME)
+    if ((events.setup().has(Guarantee.VIRTUAL_TIME)
+            || experiment.cluster().tested().clientsFindLeader())
         && experiment.load().routing() != Client.Routing.OWN_NODE) {
       return List.of();
     }
@@ -438,7 +439,9 @@ public final class Audit {
 
   private ClientPool connectToCluster(ClientPool.Listener listener) {
     return connect(
-        cluster.leader().map(List::of).orElseGet(cluster::servingNodes), Client.Routing.LEADER, listener);
+        cluster.leader().map(List::of).orElseGet(cluster::servingNodes),
+        Client.Routing.LEADER,
+        listener);
   }
 
   private ClientPool connect(

@@ -1,6 +1,5 @@
 package dev.labrys.harness.experiment.spec;
 
-import dev.labrys.history.record.Topology;
 import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
@@ -23,6 +22,7 @@ import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.Tolerance;
+import dev.labrys.history.record.Topology;
 import dev.labrys.nemesis.AvailabilityPlan;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
@@ -280,7 +280,10 @@ public record ClusterPlan(
         electionTimeout(),
         recovery,
         fault ->
-            canLoseNode() && fault.avoids(notTolerated()) && lasts(fault) && isPossible.test(fault));
+            canLoseNode()
+                && fault.avoids(notTolerated())
+                && lasts(fault)
+                && isPossible.test(fault));
   }
 
   private boolean canLoseNode() {
@@ -311,7 +314,8 @@ public record ClusterPlan(
     Set<Deployment> supported = tested().deployments();
     InvalidInputException.require(
         topology().roles().isEmpty() || nodeNames().size() == nodes,
-        "%s has the nodes %s: omit --nodes, or change 'roles' in a file that extends it".formatted(system(), nodeNames()));
+        "%s has the nodes %s: omit --nodes, or change 'roles' in a file that extends it"
+            .formatted(system(), nodeNames()));
     InvalidInputException.require(
         deployment == Deployment.SIMULATION
             || !tested().needsIpAddresses()
@@ -328,7 +332,8 @@ public record ClusterPlan(
                   supported.stream().map(Deployment::toString).collect(Collectors.joining(" or ")),
                   deployment,
                   deployment == Deployment.SIMULATION
-                      ? ", which needs 'driver: adapter', or a 'start' command without 'image', 'client', 'roles' and 'leader.group'"
+                      ? ", which needs 'driver: adapter', or a 'start' command without 'image',"
+                          + " 'client', 'roles' and 'leader.group'"
                       : ""));
     }
   }

@@ -171,7 +171,7 @@ public final class ExperimentBuilder {
                     .clientTimeout()
                     .orElse(Duration.ofSeconds(DEFAULT_TIMEOUT_SECONDS))
                 : timeout,
-            routing == null ? defaultRouting() : routing),
+            routing == null || cluster.tested().clientsFindLeader() ? defaultRouting() : routing),
         nemesis == null ? withDefaultRecovery(Plan.NONE) : nemesis,
         huntContext,
         isShrunk);
@@ -197,7 +197,8 @@ public final class ExperimentBuilder {
         .extensions()
         .client()
         .map(ClientFactory::routing)
-        .orElse(Client.Routing.OWN_NODE);
+        .orElse(
+            cluster.tested().clientsFindLeader() ? Client.Routing.LEADER : Client.Routing.OWN_NODE);
   }
 
   private NemesisPlan withDefaultRecovery(Plan plan) {

@@ -464,7 +464,8 @@ final class Selection {
             .orElseThrow();
     List<RunReport.LeaderTerm> terms =
         facts.report().leaderTerms().stream()
-            .filter(term -> term.group().isEmpty() && term.interval().fromNanos() <= violation.timeNanos())
+            .filter(term ->
+                term.group().isEmpty() && term.interval().fromNanos() <= violation.timeNanos())
             .toList();
     Set<Fact> seen = new HashSet<>();
     for (int i = 0; i < terms.size(); i++) {

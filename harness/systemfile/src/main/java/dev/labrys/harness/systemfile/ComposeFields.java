@@ -1,12 +1,12 @@
 package dev.labrys.harness.systemfile;
 
-import java.util.ArrayList;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.credentials.Credentials;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +105,9 @@ final class ComposeFields {
     Stream.concat(NODE_FIELDS.stream(), NOT_INHERITED.stream())
         .map(Field::key)
         .forEach(kept::remove);
-    kept.put(Field.ROLES.key(), new Yaml.Mapping(0, base.map(Field.ROLES.key(), ComposeFields::withoutNodeFields)));
+    kept.put(
+        Field.ROLES.key(),
+        new Yaml.Mapping(0, base.map(Field.ROLES.key(), ComposeFields::withoutNodeFields)));
     retain(
         kept,
         Field.ADMIN,

@@ -1,7 +1,5 @@
 package dev.labrys.harness.systemfile;
 
-import java.util.SortedMap;
-import dev.labrys.history.record.Topology;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
@@ -21,13 +19,13 @@ import dev.labrys.cluster.keyvalue.MalformedReplyException;
 import dev.labrys.cluster.keyvalue.NotDoneException;
 import dev.labrys.cluster.keyvalue.line.Dialer;
 import dev.labrys.cluster.keyvalue.line.LineClient;
-import dev.labrys.cluster.keyvalue.line.LineConnection;
 import dev.labrys.cluster.keyvalue.line.LineStatus;
 import dev.labrys.cluster.keyvalue.line.LineStore;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.harness.systemfile.access.HttpProxies;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.ReplicaHash;
+import dev.labrys.history.record.Topology;
 import dev.labrys.sdk.internal.FixSwitches;
 import java.io.Closeable;
 import java.io.IOException;
@@ -47,10 +45,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -111,7 +109,10 @@ final class DescribedProgram
             file,
             system,
             endpoints,
-            () -> hasJavaClient() && file.gateway().isEmpty() ? Optional.of(clients()) : Optional.empty(),
+            () ->
+                hasJavaClient() && file.gateway().isEmpty()
+                    ? Optional.of(clients())
+                    : Optional.empty(),
             node -> launched.getOrDefault(node, Map.of("id", List.of(node.name()))));
     this.runbook =
         system.deployment() == Deployment.RUNNING
@@ -206,7 +207,9 @@ final class DescribedProgram
     for (Roles.Role role : file.roles().all()) {
       placeholders.put(
           "all-" + role.name(),
-          file.roles().select(role.name(), setup.nodes()).stream().map(node -> member(setup, node)).toList());
+          file.roles().select(role.name(), setup.nodes()).stream()
+              .map(node -> member(setup, node))
+              .toList());
     }
     placeholders.put("all", members.stream().map(node -> member(setup, node)).toList());
     placeholders.put(
@@ -555,7 +558,12 @@ final class DescribedProgram
     Map<String, List<String>> placeholders = new HashMap<>(values());
     Template.put(placeholders, "listen", listen);
     Template.put(placeholders, "node", client);
-    placeholders.put("cluster", clients.keySet().stream().filter(file::servesClients).map(each -> String.valueOf(clients.get(each))).toList());
+    placeholders.put(
+        "cluster",
+        clients.keySet().stream()
+            .filter(file::servesClients)
+            .map(each -> String.valueOf(clients.get(each)))
+            .toList());
     placeholders.put("role", List.of(file.roles().nameOf(node)));
     Template.put(placeholders, "direct", setup.map(own -> own.direct(CLIENT_PORT)).orElse(client));
     placeholders.put(

@@ -1,6 +1,5 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.history.record.Groups;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
@@ -14,6 +13,7 @@ import dev.labrys.cluster.keyvalue.line.SocketDialer;
 import dev.labrys.harness.systemfile.access.Gateway;
 import dev.labrys.harness.systemfile.access.LeaderPatterns;
 import dev.labrys.harness.systemfile.artifacts.Memo;
+import dev.labrys.history.record.Groups;
 import dev.labrys.history.record.NodeStatus;
 import java.io.Closeable;
 import java.io.IOException;
@@ -50,7 +50,10 @@ final class Endpoints implements Closeable {
         system
             .credentials()
             .tls()
-            .filter(_ -> file.server().http().hasRequests() || file.variants().stream().anyMatch(role -> role.server().leader().isPresent()))
+            .filter(_ ->
+                file.server().http().hasRequests()
+                    || file.variants().stream()
+                        .anyMatch(role -> role.server().leader().isPresent()))
             .<Dialer>map(tls -> new SocketDialer(Optional.of(tls.context())))
             .orElse(transport);
     this.http =
@@ -147,9 +150,11 @@ final class Endpoints implements Closeable {
 
   /// Finds the role of a node in each group that its log has mentioned since its last start.
   Map<String, NodeStatus> loggedGroups(
-      ServerFields.Leader leader, Runbook.Node node, Map<String, List<String>> placeholders) throws IOException {
+      ServerFields.Leader leader, Runbook.Node node, Map<String, List<String>> placeholders)
+      throws IOException {
     requireRunning(node);
-    LeaderPatterns patterns = new LeaderPatterns(compile(leader.leads(), placeholders), leader.term());
+    LeaderPatterns patterns =
+        new LeaderPatterns(compile(leader.leads(), placeholders), leader.term());
     Map<String, NodeStatus> groups = new HashMap<>();
     lastLines(leader, ((ServerFields.Source.Log) leader.source()).until(), node, placeholders)
         .forEach((group, line) -> groups.put(group, patterns.parse(line)));
@@ -165,7 +170,10 @@ final class Endpoints implements Closeable {
 
   /// Returns the last line that begins or ends a leadership, by the name of its group.
   private static Map<String, String> lastLines(
-      ServerFields.Leader leader, String until, Runbook.Node node, Map<String, List<String>> placeholders)
+      ServerFields.Leader leader,
+      String until,
+      Runbook.Node node,
+      Map<String, List<String>> placeholders)
       throws IOException {
     return node.lastLines(
         compile("(?:%s)|(?:%s)".formatted(leader.leads(), until), placeholders),

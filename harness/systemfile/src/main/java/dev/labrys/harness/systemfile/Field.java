@@ -33,8 +33,8 @@ public enum Field {
       "extends",
       STRING,
       "A built-in system whose fields this file inherits. `settings`, `environment`, `templates`,"
-          + " `commands`, `roles`, `groups` and `vary` are merged by key, and other fields replaced. A setting that"
-          + " gets a new default is no longer varied."),
+          + " `commands`, `roles`, `groups` and `vary` are merged by key, and other fields"
+          + " replaced. A setting that gets a new default is no longer varied."),
   DESCRIPTION(
       "description",
       STRING,
@@ -85,7 +85,9 @@ public enum Field {
   ROLES(
       "roles",
       MAP,
-      "[The kinds of node](../how-to/roles.md), by name. Each may have its own `start`, `init`, `first-node`, `other-nodes`, `image`, `ports`, `environment`, `templates`, `ready`, `member-format`, `status`, `group-status` and `leader`."),
+      "[The kinds of node](../how-to/roles.md), by name. Each may have its own `start`, `init`,"
+          + " `first-node`, `other-nodes`, `image`, `ports`, `environment`, `templates`, `ready`,"
+          + " `member-format`, `status`, `group-status` and `leader`."),
   ROLES_NODES("roles.nodes", STRING_OR_LIST.required(), "The number of its nodes, or their names."),
   ROLES_SERVES_CLIENTS("roles.serves-clients", BOOLEAN.orElse("true"), "Whether they get clients."),
   GROUPS("groups", MAP, "What a group, a family of groups or a role needs to be available."),
@@ -279,6 +281,7 @@ public enum Field {
       "A [Java client](systems.md#java-clients), which replaces the line protocol."),
   CLIENT_CLASS("client.class", STRING.required(), "The name of its class."),
   CLIENT_CLASSPATH("client.classpath", LIST, "Its jars and directories, relative to this file."),
+  CLIENT_FINDS_LEADER("client.finds-leader", BOOLEAN, "Whether it chooses the nodes by itself."),
   SQL("sql", FIELDS, "[A JDBC client](../how-to/databases.md), which replaces the line protocol."),
   SQL_DRIVER("sql.driver", STRING.required(), "Its driver, as `GROUP:ARTIFACT:VERSION` or a jar."),
   SQL_URL("sql.url", STRING.required(), "The URL, with settings and the address `{node}`."),
@@ -523,7 +526,8 @@ public enum Field {
   }
 
   private static YamlFields read(Yaml yaml, List<Field> table, List<Field> further) {
-    Set<String> keys = Stream.concat(table.stream(), further.stream()).map(Field::key).collect(Collectors.toSet());
+    Set<String> keys =
+        Stream.concat(table.stream(), further.stream()).map(Field::key).collect(Collectors.toSet());
     YamlFields given = YamlFields.of(yaml, keys);
     Map<String, Yaml> values = new LinkedHashMap<>(given.fields());
     for (Field field : table) {

@@ -14,7 +14,14 @@ import java.util.TreeSet;
 /// Applies the field `extends` of a system file.
 final class Inheritance {
   private static final List<Field> MERGED =
-      List.of(Field.SETTINGS, Field.ENVIRONMENT, Field.TEMPLATES, Field.COMMANDS, Field.ROLES, Field.GROUPS, Field.VARY);
+      List.of(
+          Field.SETTINGS,
+          Field.ENVIRONMENT,
+          Field.TEMPLATES,
+          Field.COMMANDS,
+          Field.ROLES,
+          Field.GROUPS,
+          Field.VARY);
 
   private Inheritance() {}
 

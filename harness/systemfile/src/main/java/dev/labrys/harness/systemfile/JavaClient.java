@@ -1,10 +1,10 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.harness.systemfile.access.LoadedClients;
 import dev.labrys.cluster.ClientFactory;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.harness.systemfile.access.LoadedClients;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,12 +32,14 @@ sealed interface JavaClient permits JavaClient.Named, SqlFields {
   }
 
   /// The field `client` of a system file.
-  record Named(String className, List<Template> classPath) implements JavaClient {
+  record Named(String className, List<Template> classPath, boolean findsLeader)
+      implements JavaClient {
     static Named parse(Yaml yaml, TemplateParser templates) {
       YamlFields fields = Field.CLIENT.readNested(yaml);
       return new Named(
           YamlFields.text(fields.required(Field.CLIENT_CLASS.key())),
-          templates.items(fields, Field.CLIENT_CLASSPATH));
+          templates.items(fields, Field.CLIENT_CLASSPATH),
+          YamlFields.isTrue(fields.required(Field.CLIENT_FINDS_LEADER.key())));
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Launch;
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Settings;
@@ -169,7 +169,10 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
   /// @param isFirst whether it is the first node of its role
   /// @param arguments follow those of `start`
   /// @param variables precede those of `environment`
-  Launch launch(NodeId node, Map<String, List<String>> values, boolean isFirst,
+  Launch launch(
+      NodeId node,
+      Map<String, List<String>> values,
+      boolean isFirst,
       List<String> arguments,
       Map<String, String> variables) {
     Recipe role = file.of(node);
@@ -219,7 +222,8 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
       for (Release release : releases().all()) {
         Map<String, List<String>> own = values(release);
         for (Recipe role : file.variants()) {
-          paths.addAll(file.preparation().installations(role.start().orElseThrow().fill(own).getFirst()));
+          paths.addAll(
+              file.preparation().installations(role.start().orElseThrow().fill(own).getFirst()));
         }
         if (isLocal()) {
           paths.addAll(

@@ -241,7 +241,11 @@ record OperatorFields(
   Runbook requestsOnly(Launcher launcher, Caller caller) {
     List<Step> requests = setup.stream().filter(step -> step.call().isRequest()).toList();
     return new Runbook(
-        startTimeout, bind(Field.SETUP, requests, launcher, caller), List.of(), Release.OLDER, Map.of());
+        startTimeout,
+        bind(Field.SETUP, requests, launcher, caller),
+        List.of(),
+        Release.OLDER,
+        Map.of());
   }
 
   private Runbook.Version version(Release release, Launcher launcher, Caller caller) {
@@ -255,7 +259,8 @@ record OperatorFields(
         bind(field, procedure.after(), launcher, withTarget));
   }
 
-  private static List<Runbook.Step> bind(Field field, List<Step> steps, Launcher launcher, Caller caller) {
+  private static List<Runbook.Step> bind(
+      Field field, List<Step> steps, Launcher launcher, Caller caller) {
     return steps.stream()
         .map(step ->
             new Runbook.Step(
@@ -263,7 +268,7 @@ record OperatorFields(
                     .formatted(field, String.join(" ", step.call().template().words())),
                 task(step.call(), caller),
                 step.isOnEachNode(),
- node -> step.role().map(launcher.file().roles().nameOf(node)::equals).orElse(true)))
+                node -> step.role().map(launcher.file().roles().nameOf(node)::equals).orElse(true)))
         .toList();
   }
 

@@ -55,7 +55,10 @@ public enum Placeholder {
       Group.NODE,
       "The other nodes, each in `member-format`: separate arguments, or a comma-separated"
           + " list within an argument."),
-  ALL(Group.NODE, "Like `{others}`, but including the node itself. With `roles`, both have the nodes of its own role, and `{all-ROLE}` has those of any."),
+  ALL(
+      Group.NODE,
+      "Like `{others}`, but including the node itself. With `roles`, both have the nodes of its own"
+          + " role, and `{all-ROLE}` has those of any."),
   DIAL(Group.MEMBER, "The address at which to reach that node, usually a proxy."),
   LISTEN(Group.GATEWAY, "The address on which the gateway listens."),
   NODE(Group.GATEWAY, "The client address of the gateway's node."),

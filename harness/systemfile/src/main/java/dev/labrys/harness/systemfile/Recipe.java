@@ -1,8 +1,7 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.history.record.Topology;
-import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeFiles;
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.ProgramFactory;
@@ -10,6 +9,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
+import dev.labrys.history.record.Topology;
 import dev.labrys.simulator.jvm.JvmRuntime;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -98,7 +98,12 @@ record Recipe(
   /// it uses real sockets, and an image because its programs are not on this machine.
   boolean simulatesBinaries() {
     return switch (driver) {
-      case BINARY -> start.isPresent() && client.isEmpty() && image.isEmpty() && roles.all().isEmpty() && !server.logsGroups();
+      case BINARY ->
+          start.isPresent()
+              && client.isEmpty()
+              && image.isEmpty()
+              && roles.all().isEmpty()
+              && !server.logsGroups();
       case JVM -> fallsBackToStub();
       case ADAPTER, BUILT_IN -> false;
     };
@@ -115,13 +120,14 @@ record Recipe(
 
   /// Returns whether the commands, the environment or the files of a node have a placeholder.
   boolean nodesUse(String placeholder) {
-    return roles.all().stream().anyMatch(role -> role.recipe().nodesUse(placeholder)) || Stream.of(
-            start.stream(),
-            environment.values().stream(),
-            operator.nodeTemplates(),
-            server.nodeTemplates())
-        .flatMap(templates -> templates)
-        .anyMatch(template -> template.has(placeholder));
+    return roles.all().stream().anyMatch(role -> role.recipe().nodesUse(placeholder))
+        || Stream.of(
+                start.stream(),
+                environment.values().stream(),
+                operator.nodeTemplates(),
+                server.nodeTemplates())
+            .flatMap(templates -> templates)
+            .anyMatch(template -> template.has(placeholder));
   }
 
   /// Returns the known bugs of this system, or of the one that it extends.
@@ -149,7 +155,9 @@ record Recipe(
 
   /// Returns the recipe of each role.
   List<Recipe> variants() {
-    return roles.all().isEmpty() ? List.of(this) : roles.all().stream().map(Roles.Role::recipe).toList();
+    return roles.all().isEmpty()
+        ? List.of(this)
+        : roles.all().stream().map(Roles.Role::recipe).toList();
   }
 
   boolean servesClients(NodeId node) {
@@ -170,6 +178,9 @@ record Recipe(
         nodes,
         variants().stream()
             .map(Recipe::server)
-            .anyMatch(each -> each.answersGroups() || each.logsGroups() || (each.reportsStatus() && !roles.all().isEmpty())));
+            .anyMatch(each ->
+                each.answersGroups()
+                    || each.logsGroups()
+                    || (each.reportsStatus() && !roles.all().isEmpty())));
   }
 }

@@ -55,14 +55,17 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
     List<Yaml> ports =
         Stream.concat(Stream.of(file), own.values().stream())
             .flatMap(fields -> fields.items(Field.PORTS.key(), yaml -> yaml).stream())
-            .collect(Collectors.toMap(YamlFields::text, yaml -> yaml, (first, _) -> first, LinkedHashMap::new))
+            .collect(
+                Collectors.toMap(
+                    YamlFields::text, yaml -> yaml, (first, _) -> first, LinkedHashMap::new))
             .values()
             .stream()
             .toList();
     SequencedMap<String, YamlFields> expanded = new LinkedHashMap<>();
     own.forEach((name, role) -> {
       if (!name.matches("[a-z][a-z-]{0,19}")) {
-        throw role.mapping().error("expected a role name of up to 20 lower-case letters, not '%s'".formatted(name));
+        throw role.mapping()
+            .error("expected a role name of up to 20 lower-case letters, not '%s'".formatted(name));
       }
       Map<String, Yaml> fields = new LinkedHashMap<>(file.fields());
       fields.putAll(Field.ROLES.readNested(role.mapping(), OWN_FIELDS).fields());
@@ -89,7 +92,8 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
                     YamlFields.isTrue(fields.required(Field.ROLES_SERVES_CLIENTS.key())),
                     parser.apply(fields))));
     List<Topology.Rule> rules = new ArrayList<>();
-    file.map(Field.GROUPS.key(), Field.GROUPS::readNested).forEach((name, fields) -> rules.add(rule(name, fields)));
+    file.map(Field.GROUPS.key(), Field.GROUPS::readNested)
+        .forEach((name, fields) -> rules.add(rule(name, fields)));
     Roles roles = new Roles(List.copyOf(all), List.copyOf(rules));
     if (!all.isEmpty()) {
       roles.check(file);
@@ -116,9 +120,11 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
       throw yaml.error("the roles determine the number of nodes: omit 'cluster-sizes'");
     }
     Set<Administration.Request> requests = any.admin().requests();
-    if (requests.contains(Administration.Request.MEMBERS) || requests.contains(Administration.Request.TRANSFER)) {
+    if (requests.contains(Administration.Request.MEMBERS)
+        || requests.contains(Administration.Request.TRANSFER)) {
       throw yaml.error(
-          "'members' and 'transfer' under 'admin' need one leader for all nodes: with roles, declare them under 'commands'");
+          "'members' and 'transfer' under 'admin' need one leader for all nodes: with roles,"
+              + " declare them under 'commands'");
     }
   }
 

@@ -101,8 +101,8 @@ record ServerFields(
                 .orElse(HttpMapping.NONE),
             file.optional(
                 Field.LEADER.key(), yaml -> leader(Field.LEADER.readNested(yaml), templates)),
- YamlFields.isTrue(file.required(Field.STATUS.key())),
- YamlFields.isTrue(file.required(Field.GROUP_STATUS.key())));
+            YamlFields.isTrue(file.required(Field.STATUS.key())),
+            YamlFields.isTrue(file.required(Field.GROUP_STATUS.key())));
     if (fields.http.hasRequests()
         && Stream.of(Field.GATEWAY, Field.CLIENT)
             .map(Field::key)
@@ -150,7 +150,8 @@ record ServerFields(
         regex(
             source instanceof Source.Log ? value : fields.required(Field.LEADER_IS.key()),
             templates),
-        fields.optional(Field.LEADER_TERM.key(), yaml -> capturing(yaml, "the term, as in 'term (\\d+)'")),
+        fields.optional(
+            Field.LEADER_TERM.key(), yaml -> capturing(yaml, "the term, as in 'term (\\d+)'")),
         fields.optional(
             Field.LEADER_GROUP.key(),
             yaml -> {

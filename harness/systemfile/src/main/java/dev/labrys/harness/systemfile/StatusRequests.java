@@ -72,7 +72,8 @@ final class StatusRequests {
   /// See [Program#status]. A cluster with roles has no leader of its own.
   Optional<NodeStatus> status(Runbook.Node node, Duration timeout) {
     ServerFields server = file.server();
-    boolean hasOnlyGroups = (server.answersGroups() || server.logsGroups()) && !server.reportsStatus();
+    boolean hasOnlyGroups =
+        (server.answersGroups() || server.logsGroups()) && !server.reportsStatus();
     return file.roles().all().isEmpty() && !hasOnlyGroups
         ? send(node, timeout, limit -> requestStatus(node, limit))
         : Optional.empty();
@@ -84,7 +85,8 @@ final class StatusRequests {
   }
 
   private <T> Optional<T> send(Runbook.Node node, Duration timeout, Request<T> request) {
-    boolean isTooShort = system.credentials().tls().isPresent() && timeout.compareTo(TLS_TIMEOUT) < 0;
+    boolean isTooShort =
+        system.credentials().tls().isPresent() && timeout.compareTo(TLS_TIMEOUT) < 0;
     try {
       return request.send(isTooShort ? TLS_TIMEOUT : timeout);
     } catch (MalformedReplyException e) {
@@ -95,10 +97,12 @@ final class StatusRequests {
     }
   }
 
-  private Optional<NodeStatus> requestStatus(Runbook.Node node, Duration timeout) throws IOException {
+  private Optional<NodeStatus> requestStatus(Runbook.Node node, Duration timeout)
+      throws IOException {
     ServerFields server = file.of(node.id()).server();
     if (server.leader().isPresent() && !server.logsGroups()) {
-      return Optional.of(endpoints.role(server.leader().get(), node, placeholders.apply(node.id()), timeout));
+      return Optional.of(
+          endpoints.role(server.leader().get(), node, placeholders.apply(node.id()), timeout));
     }
     Optional<ClientFactory> factory = clients.get();
     if (factory.isPresent()) {
@@ -115,12 +119,15 @@ final class StatusRequests {
     return status;
   }
 
-  private Optional<Map<String, NodeStatus>> requestGroups(Runbook.Node node, Duration timeout) throws IOException {
+  private Optional<Map<String, NodeStatus>> requestGroups(Runbook.Node node, Duration timeout)
+      throws IOException {
     ServerFields server = file.of(node.id()).server();
     String role = file.roles().nameOf(node.id());
     if (server.logsGroups()) {
       Map<String, NodeStatus> groups =
-          new HashMap<>(endpoints.loggedGroups(server.leader().orElseThrow(), node, placeholders.apply(node.id())));
+          new HashMap<>(
+              endpoints.loggedGroups(
+                  server.leader().orElseThrow(), node, placeholders.apply(node.id())));
       // A follower may never mention a group, so all nodes of the role count as its members.
       Set<String> known = loggedGroups.computeIfAbsent(role, _ -> ConcurrentHashMap.newKeySet());
       known.addAll(groups.keySet());
@@ -136,7 +143,8 @@ final class StatusRequests {
     return factory.isPresent()
         ? factory.get().groups(node.address(Program.CLIENT_PORT), role, timeout)
         : Optional.of(
-            LineStatus.parseGroups(endpoints.send(node.id(), node.address(Program.CLIENT_PORT), "groups", timeout)));
+            LineStatus.parseGroups(
+                endpoints.send(node.id(), node.address(Program.CLIENT_PORT), "groups", timeout)));
   }
 
   private Optional<Map<String, NodeStatus>> requireNames(Optional<Map<String, NodeStatus>> groups)
@@ -156,7 +164,8 @@ final class StatusRequests {
               .formatted(LineConnection.truncate(group)));
     }
     if (allGroups.size() == Groups.MAX_GROUPS && !allGroups.contains(group)) {
-      throw new MalformedReplyException("the nodes have reported more than %d groups".formatted(Groups.MAX_GROUPS));
+      throw new MalformedReplyException(
+          "the nodes have reported more than %d groups".formatted(Groups.MAX_GROUPS));
     }
     allGroups.add(group);
   }

@@ -93,7 +93,8 @@ final class SystemFile {
         : all;
   }
 
-  private static Recipe recipe(Path file, YamlFields fields, DeclaredSettings settings, Roles roles) {
+  private static Recipe recipe(
+      Path file, YamlFields fields, DeclaredSettings settings, Roles roles) {
     Optional<Library> library =
         fields.optional(
             Field.LIBRARY.key(), yaml -> Library.parse(yaml, settings.defaults().values()));
@@ -104,7 +105,7 @@ final class SystemFile {
             Set.copyOf(settings.names()),
             library.isPresent(),
             ServerFields.portNames(fields, addresses),
- fields.map(Field.ROLES.key(), yaml -> yaml).keySet());
+            fields.map(Field.ROLES.key(), yaml -> yaml).keySet());
     TemplateParser templates = has(fields, Field.PROGRAM) ? plain.with(Launcher.PROGRAM) : plain;
     Recipe.DriverName driver = driver(fields, templates);
     ServerFields server = ServerFields.parse(fields, templates);
@@ -145,16 +146,17 @@ final class SystemFile {
         fields.optional(Field.FILES.key(), SystemFile::dataFiles).orElse(Map.of()));
   }
 
-  private static Preparation preparation(YamlFields fields, Optional<SqlFields> sql, TemplateParser plain, TemplateParser templates) {
+  private static Preparation preparation(
+      YamlFields fields, Optional<SqlFields> sql, TemplateParser plain, TemplateParser templates) {
     return new Preparation(
-            fields.map(Field.NEEDS.key(), YamlFields::text),
-            fields.optional(Field.VENDOR_SDK.key(), yaml -> constant(VendoredSdk.class, yaml)),
-            Stream.concat(
-                    templates.items(fields, Field.MAVEN).stream(),
-                    sql.flatMap(SqlFields::library).stream())
-                .toList(),
-            plain.optional(fields, Field.BUILD),
-            fields.optional(Field.COVERAGE.key(), yaml -> CoverageTool.parse(yaml, templates)));
+        fields.map(Field.NEEDS.key(), YamlFields::text),
+        fields.optional(Field.VENDOR_SDK.key(), yaml -> constant(VendoredSdk.class, yaml)),
+        Stream.concat(
+                templates.items(fields, Field.MAVEN).stream(),
+                sql.flatMap(SqlFields::library).stream())
+            .toList(),
+        plain.optional(fields, Field.BUILD),
+        fields.optional(Field.COVERAGE.key(), yaml -> CoverageTool.parse(yaml, templates)));
   }
 
   /// Returns the driver that the file names, after checking that its fields suit that driver.
@@ -233,7 +235,9 @@ final class SystemFile {
         });
     DeclaredSettings settings =
         new DeclaredSettings(YamlFields.text(fields.required(Field.NAME.key())), all);
-    if (has(fields, Field.PROGRAM) || has(fields, Field.IMAGE) || Roles.expand(fields).values().stream().anyMatch(role -> has(role, Field.IMAGE))) {
+    if (has(fields, Field.PROGRAM)
+        || has(fields, Field.IMAGE)
+        || Roles.expand(fields).values().stream().anyMatch(role -> has(role, Field.IMAGE))) {
       settings = Releases.declare(settings);
     }
     return has(fields, Field.COVERAGE)

@@ -1,6 +1,5 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.history.record.Topology;
 import dev.labrys.checker.isolation.Level;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
@@ -20,6 +19,7 @@ import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.membership.Rejoins;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.history.record.Tolerance;
+import dev.labrys.history.record.Topology;
 import dev.labrys.simulator.api.InProcessFactory;
 import dev.labrys.simulator.jvm.JavaCommand;
 import java.time.Duration;
@@ -127,6 +127,11 @@ public record SystemUnderTest(
   /// Returns whether a Java client replaces the line protocol.
   public boolean hasJavaClient() {
     return recipe.client().isPresent();
+  }
+
+  /// Returns whether its clients can't be tied to a node.
+  public boolean clientsFindLeader() {
+    return recipe.client().orElse(null) instanceof JavaClient.Named named && named.findsLeader();
   }
 
   /// Returns whether a gateway translates the line protocol.

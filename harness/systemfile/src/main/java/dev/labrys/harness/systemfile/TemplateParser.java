@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 /// Parses the templates of one system file, each with the placeholders that its field accepts.
 ///
 /// @param ports the names in the field `ports`
-record TemplateParser(Set<String> settings, boolean hasLibrary, List<String> ports, Set<String> roles) {
+record TemplateParser(
+    Set<String> settings, boolean hasLibrary, List<String> ports, Set<String> roles) {
   /// Returns a parser that also accepts `placeholder` wherever it accepts settings.
   TemplateParser with(String placeholder) {
     Set<String> names = new HashSet<>(settings);

@@ -1,8 +1,8 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.ImageRecipe;
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.ProgramFactory;
 import dev.labrys.cluster.Release;
@@ -96,7 +96,8 @@ public final class Workspace implements AutoCloseable {
   /// Returns the container image of a node.
   ///
   /// @param release empty for the one with which the nodes begin
-  public ImageRecipe image(SystemUnderTest system, SystemSettings chosen, NodeId node, Optional<Release> release) {
+  public ImageRecipe image(
+      SystemUnderTest system, SystemSettings chosen, NodeId node, Optional<Release> release) {
     Settings settings = resolve(system, chosen.options());
     Releases releases = new Releases(settings);
     String image = imageName(system.recipe().of(node), chosen);

@@ -1,6 +1,5 @@
 package dev.labrys.harness.systemfile;
 
-import java.util.Optional;
 import static dev.labrys.harness.systemfile.Servers.action;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,6 +28,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +46,11 @@ final class EtcdInContainersTest {
   @Test
   void killedOrIsolatedLeaderIsReplacedAndRejoins() throws IOException {
     ImageRecipe recipe =
-        workspace.image(Systems.named("etcd"), SystemSettings.of(Deployment.CONTAINERS), NodeId.numbered(1), Optional.empty());
+        workspace.image(
+            Systems.named("etcd"),
+            SystemSettings.of(Deployment.CONTAINERS),
+            NodeId.numbered(1),
+            Optional.empty());
     Engine engine = Engine.find();
     Image image = new ImageBuild(engine).ensure(recipe);
     String run;

@@ -1,6 +1,5 @@
 package dev.labrys.harness.systemfile;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -26,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -198,11 +198,23 @@ final class OperatorFieldsTest {
   void selectsImagesByTagOrByName() throws IOException {
     SystemUnderTest store = system(STORE + "image: vendor/store:v{version}");
 
-    assertThat(workspace.image(store, settings("downgrade-to=0.9.0"), NodeId.numbered(1), Optional.empty()))
+    assertThat(
+            workspace.image(
+                store, settings("downgrade-to=0.9.0"), NodeId.numbered(1), Optional.empty()))
         .isEqualTo(ImageRecipe.of("vendor/store:v1.0.0"));
-    assertThat(workspace.image(store, settings("downgrade-to=0.9.0"), NodeId.numbered(1), Optional.of(Release.OLDER)))
+    assertThat(
+            workspace.image(
+                store,
+                settings("downgrade-to=0.9.0"),
+                NodeId.numbered(1),
+                Optional.of(Release.OLDER)))
         .isEqualTo(ImageRecipe.of("vendor/store:v0.9.0"));
-    assertThat(workspace.image(store, settings("upgrade-to=mine:dev"), NodeId.numbered(1), Optional.of(Release.NEWER)))
+    assertThat(
+            workspace.image(
+                store,
+                settings("upgrade-to=mine:dev"),
+                NodeId.numbered(1),
+                Optional.of(Release.NEWER)))
         .isEqualTo(ImageRecipe.of("mine:dev"));
   }
 

@@ -250,10 +250,18 @@ final class SystemFileTest {
   void imageIsNameOrDockerfile() throws IOException {
     SystemSettings containers = SystemSettings.of(Deployment.CONTAINERS);
 
-    assertThat(workspace.image(system(STORE), containers, NodeId.numbered(1), Optional.empty())).isEqualTo(new ImageRecipe.Host());
-    assertThat(workspace.image(system(STORE + "image: store:1\n"), containers, NodeId.numbered(1), Optional.empty()))
+    assertThat(workspace.image(system(STORE), containers, NodeId.numbered(1), Optional.empty()))
+        .isEqualTo(new ImageRecipe.Host());
+    assertThat(
+            workspace.image(
+                system(STORE + "image: store:1\n"),
+                containers,
+                NodeId.numbered(1),
+                Optional.empty()))
         .isEqualTo(new ImageRecipe.Existing("store:1"));
-    assertThat(workspace.image(system(STORE + "image: .\n"), containers, NodeId.numbered(1), Optional.empty()))
+    assertThat(
+            workspace.image(
+                system(STORE + "image: .\n"), containers, NodeId.numbered(1), Optional.empty()))
         .isEqualTo(new ImageRecipe.Dockerfile(folder.resolve("Dockerfile")));
     assertThat(system(STORE + "image: .\n").defaultDeployment()).isEqualTo(Deployment.CONTAINERS);
     assertThat(system(STORE + "prefer-simulation: true\n").defaultDeployment())

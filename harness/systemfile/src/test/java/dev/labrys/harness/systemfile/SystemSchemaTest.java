@@ -1,6 +1,5 @@
 package dev.labrys.harness.systemfile;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -111,7 +111,9 @@ final class SystemSchemaTest {
       case UPGRADE_BEFORE, UPGRADE_AFTER -> type(Field.SETUP);
       case COMMANDS, GROUPS -> map(object(field.nested()));
       case ROLES -> {
-        Map<String, Object> role = new HashMap<>(object(Stream.concat(field.nested().stream(), Roles.OWN_FIELDS.stream()).toList()));
+        Map<String, Object> role =
+            new HashMap<>(
+                object(Stream.concat(field.nested().stream(), Roles.OWN_FIELDS.stream()).toList()));
         // A file may inherit the number of nodes.
         role.remove("required");
         yield map(role);

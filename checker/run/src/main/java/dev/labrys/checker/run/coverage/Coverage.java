@@ -1,6 +1,5 @@
 package dev.labrys.checker.run.coverage;
 
-import java.util.SortedMap;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
@@ -9,6 +8,7 @@ import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

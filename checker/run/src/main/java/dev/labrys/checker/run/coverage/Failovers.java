@@ -1,9 +1,11 @@
 package dev.labrys.checker.run.coverage;
 
+import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Groups;
 import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Timed;
 import dev.labrys.history.record.Topology;
 import java.util.ArrayList;
@@ -14,11 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Which groups of a run have changed their leader.
-final class Failovers {
+public final class Failovers {
+  public static final String CHECKER = "failovers";
+
   /// The most groups that are listed by name.
   private static final int MAX_NAMES = 6;
 
@@ -52,26 +57,38 @@ final class Failovers {
           });
       claimants.values().removeIf(Set::isEmpty);
       if (!claimants.isEmpty()
-          && events.faults().stream().noneMatch(fault -> fault.overlaps(poll.nanos(), poll.nanos()))) {
-        claimants.forEach((group, nodes) -> balances.merge(group, nodes.size() > 1 ? 1L : -1L, Long::sum));
+          && events.faults().stream()
+              .noneMatch(fault -> fault.overlaps(poll.nanos(), poll.nanos()))) {
+        claimants.forEach(
+            (group, nodes) -> balances.merge(group, nodes.size() > 1 ? 1L : -1L, Long::sum));
       }
     }
     return balances.values().stream().anyMatch(balance -> balance > 0);
   }
 
-  /// Returns a clause such as `3 terms had a leader`, or for several groups `the leader changed in
-  /// quorum (role controller) and 2 of 6 groups of partition (role broker)`.
+  /// Returns a clause such as `3 terms had a leader`.
   String describe() {
-    if (Collections.max(terms.values()) == 0) {
-      return "the leaders are not known";
-    }
-    if (terms.containsKey(Groups.MAIN)) {
-      return CheckResult.count(Collections.max(terms.values()), "term") + " had a leader";
-    }
+    long count = terms.values().stream().mapToLong(Long::longValue).sum();
+    return count == 0
+        ? "the leaders are not known"
+        : CheckResult.count(count, "term") + " had a leader";
+  }
+
+  /// Says which groups and roles saw a failover, if the nodes report groups.
+  public static List<CheckResult> check(RunRecord record) {
+    Failovers failovers = new Failovers(record.events());
+    return failovers.terms.containsKey(Groups.MAIN)
+        ? List.of()
+        : List.of(new CheckResult.StatusOnly(CHECKER, Status.VALID, failovers.describeGroups()));
+  }
+
+  /// Returns a text such as `in quorum (role controller); none seen in the 6 partition groups`.
+  private String describeGroups() {
     List<Topology.Group> groups = events.groups().all();
     Map<String, List<Topology.Group>> families =
         groups.stream()
-            .collect(Collectors.groupingBy(Topology.Group::family, TreeMap::new, Collectors.toList()));
+            .collect(
+                Collectors.groupingBy(Topology.Group::family, TreeMap::new, Collectors.toList()));
     if (families.size() > MAX_NAMES) {
       families = Map.of("", groups);
     }
@@ -81,12 +98,14 @@ final class Failovers {
       long count = all.stream().filter(group -> terms.getOrDefault(group.name(), 0L) > 1).count();
       (count == 0 ? others : changed).add(name(family, count, all) + roles(all));
     });
-    if (changed.isEmpty()) {
-      return "no group changed its leader";
+    StringJoiner text = new StringJoiner("; ");
+    if (!changed.isEmpty()) {
+      text.add("in " + String.join(" and in ", changed));
     }
-    return "the leader changed in "
-        + String.join(" and in ", changed)
-        + (others.isEmpty() ? "" : "; no failover was seen in " + String.join(" or in ", others));
+    if (!others.isEmpty()) {
+      text.add("none seen in " + String.join(" or in ", others));
+    }
+    return text.toString();
   }
 
   private static String name(String family, long changed, List<Topology.Group> all) {

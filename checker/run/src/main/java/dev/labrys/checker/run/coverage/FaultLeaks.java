@@ -234,7 +234,8 @@ final class FaultLeaks {
         }
       }
     }
-    return part.size() == 1 || (2 * part.size() < nodes.size() && record.events().groups().topology().isSingleGroup());
+    return part.size() == 1
+        || (2 * part.size() < nodes.size() && record.events().groups().topology().isSingleGroup());
   }
 
   /// Returns whether the commit index of `node` has passed a write that began during the cut.

@@ -1,7 +1,5 @@
 package dev.labrys.checker.run.liveness;
 
-import dev.labrys.history.record.Groups;
-import dev.labrys.history.record.Topology;
 import static dev.labrys.history.record.RecordedFault.NEVER;
 
 import dev.labrys.checker.run.excuse.HostStalls;
@@ -9,6 +7,7 @@ import dev.labrys.history.Interval;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultDescription;
 import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Groups;
 import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.RecordedFault;
@@ -16,6 +15,7 @@ import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.Setup;
 import dev.labrys.history.record.Timed;
 import dev.labrys.history.record.Tolerance;
+import dev.labrys.history.record.Topology;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -132,11 +132,15 @@ public final class Health {
     for (int next = 0; next < needed.size(); next++) {
       List<String> dependencies = needed.get(next).rule().dependencies();
       groups.stream()
-          .filter(other -> dependencies.stream().anyMatch(other::isNamed) && !needed.contains(other))
+          .filter(
+              other -> dependencies.stream().anyMatch(other::isNamed) && !needed.contains(other))
           .forEach(needed::add);
     }
     return windows(
-        events.start(Entry.Phase.LOAD).orElse(0), events.loadEndNanos(), setup.recoveryNanos(), needed);
+        events.start(Entry.Phase.LOAD).orElse(0),
+        events.loadEndNanos(),
+        setup.recoveryNanos(),
+        needed);
   }
 
   /// Returns the total time of the suitable [#judgedWindows], without host stalls.
@@ -186,7 +190,8 @@ public final class Health {
     return windows(fromNanos, toNanos, minNanos, groups);
   }
 
-  private List<Window> windows(long fromNanos, long toNanos, long minNanos, List<Topology.Group> needed) {
+  private List<Window> windows(
+      long fromNanos, long toNanos, long minNanos, List<Topology.Group> needed) {
     List<Window> windows = new ArrayList<>();
     List<Span> active = new ArrayList<>();
     int next = 0;
@@ -359,7 +364,8 @@ public final class Health {
     Optional<Window> window(long toNanos, List<Topology.Group> needed) {
       return setup.nodes().stream()
           .map(this::healthyPeers)
-          .filter(part -> isUndisturbed(part) && needed.stream().allMatch(each -> hasQuorum(each, part)))
+          .filter(part ->
+              isUndisturbed(part) && needed.stream().allMatch(each -> hasQuorum(each, part)))
           .findFirst()
           .map(part ->
               new Window(
@@ -382,7 +388,8 @@ public final class Health {
     /// Returns whether the nodes of `part` are connected, and the other nodes can't disturb them.
     private boolean isUndisturbed(Set<String> part) {
       return part.stream().allMatch(node -> healthyPeers(node).containsAll(part))
-          && setup.nodes().stream().allMatch(other -> part.contains(other) || isHarmless(other, part));
+          && setup.nodes().stream()
+              .allMatch(other -> part.contains(other) || isHarmless(other, part));
     }
 
     /// Returns whether `part` has enough members of `group`. This assumes the worst configuration:
@@ -392,10 +399,16 @@ public final class Health {
         return true;
       }
       long votes =
-          group.members().stream().filter(node -> part.contains(node) && !is(State.MAYBE_NO_VOTE, node)).count();
+          group.members().stream()
+              .filter(node -> part.contains(node) && !is(State.MAYBE_NO_VOTE, node))
+              .count();
       long missingVotes =
-          group.members().stream().filter(node -> !part.contains(node) && !is(State.NO_VOTE, node)).count();
-      return (group.rule().quorum() == Topology.Rule.MAJORITY ? votes > missingVotes : votes >= group.quorum())
+          group.members().stream()
+              .filter(node -> !part.contains(node) && !is(State.NO_VOTE, node))
+              .count();
+      return (group.rule().quorum() == Topology.Rule.MAJORITY
+              ? votes > missingVotes
+              : votes >= group.quorum())
           && (!group.rule().needsInSync() || wasInSync());
     }
 
@@ -404,7 +417,8 @@ public final class Health {
     private boolean wasInSync() {
       return spans.stream()
           .noneMatch(span ->
-              span.toNanos() <= fromNanos && span.toNanos() > disturbedNanos - setup.recoveryNanos());
+              span.toNanos() <= fromNanos
+                  && span.toNanos() > disturbedNanos - setup.recoveryNanos());
     }
 
     private boolean isHarmless(String other, Set<String> part) {

@@ -1,15 +1,12 @@
 package dev.labrys.checker.run.liveness;
 
-import java.util.function.Predicate;
-import java.util.TreeMap;
-import java.util.HashSet;
-import dev.labrys.history.record.Groups;
 import dev.labrys.checker.run.crash.Crashes;
 import dev.labrys.checker.run.liveness.Obligation.Kind;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FailureReason;
+import dev.labrys.history.record.Groups;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.Request;
@@ -20,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +26,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -76,7 +76,8 @@ final class Ledger {
     this(events, window, Map.of(), group::equals);
   }
 
-  private Ledger(RunEvents events, Window window, Map<Kind, Set<String>> senders, Predicate<String> isJudged) {
+  private Ledger(
+      RunEvents events, Window window, Map<Kind, Set<String>> senders, Predicate<String> isJudged) {
     this.isJudged = isJudged;
     this.events = events;
     this.setup = events.setup();
@@ -116,7 +117,9 @@ final class Ledger {
 
   /// Returns whether each node of the core that has a status has caught up with a leader.
   boolean hasCaughtUp() {
-    return groups.values().stream().flatMap(group -> group.replicas.values().stream()).allMatch(replica -> replica.hasCaughtUp);
+    return groups.values().stream()
+        .flatMap(group -> group.replicas.values().stream())
+        .allMatch(replica -> replica.hasCaughtUp);
   }
 
   void accept(Request request) {
@@ -155,22 +158,34 @@ final class Ledger {
     if (!node.isEmpty() && !isTrivial) {
       attempt(new Obligation(kind, node, ""), request, isMet);
     }
-    // Other models rightly refuse some keys, such as a lease that has expired.
-    if (!OperationEffects.isLocking(request.function())
+    if (!OperationEffects.isLocking(request.function())) {
+      acceptForKey(kind, request, isMet || mayRefuseKey(request), isTrivial);
+    }
+  }
+
+  /// Returns whether a failure may be an answer. A model that is not linearizable rightly refuses
+  /// some keys, such as a lease that has expired.
+  private boolean mayRefuseKey(Request request) {
+    return request.outcome() instanceof Outcome.Failed
         && setup.checks().stream()
-            .anyMatch(check -> check.hasModel() && check.model().equals(request.model()))) {
-      Obligation key =
-          new Obligation(kind, node, "key " + request.key().brief() + " of " + request.model());
-      boolean isAttempt =
-          open.containsKey(key) || (!isMet && wasServing(kind, request.interval().fromNanos()));
-      if (isAttempt && isTrivial) {
-        acceptTrivial(key, request);
-      } else if (isAttempt) {
-        attempt(key, request, isMet);
-      } else if (isMet && !isTrivial) {
-        // An earlier request that is still pending must not open a debt.
-        lastSuccesses.put(key, Math.max(lastSuccess(key), request.interval().toNanos()));
-      }
+            .noneMatch(check -> check.hasModel() && check.model().equals(request.model()));
+  }
+
+  private void acceptForKey(Kind kind, Request request, boolean isMet, boolean isTrivial) {
+    Obligation key =
+        new Obligation(
+            kind,
+            request.assignedNode(),
+            "key " + request.key().brief() + " of " + request.model());
+    boolean isAttempt =
+        open.containsKey(key) || (!isMet && wasServing(kind, request.interval().fromNanos()));
+    if (isAttempt && isTrivial) {
+      acceptTrivial(key, request);
+    } else if (isAttempt) {
+      attempt(key, request, isMet);
+    } else if (isMet && !isTrivial) {
+      // An earlier request that is still pending must not open a debt.
+      lastSuccesses.put(key, Math.max(lastSuccess(key), request.interval().toNanos()));
     }
   }
 
@@ -218,10 +233,12 @@ final class Ledger {
       return;
     }
     switch (timed.entry()) {
-      case Entry.Polled poll -> events.groups().split(nanos, poll).forEach((name, own) -> onPoll(nanos, name, own));
+      case Entry.Polled poll ->
+          events.groups().split(nanos, poll).forEach((name, own) -> onPoll(nanos, name, own));
       case Entry.RoleChanged role when role.isLeader() && window.core().contains(role.node()) ->
           group(Groups.MAIN).onLeader(nanos, role.term());
-      case Entry.AdminRequest request when window.isWhole() && window.hasClients() && isJudged.test(Groups.MAIN) ->
+      case Entry.AdminRequest request
+          when window.isWhole() && window.hasClients() && isJudged.test(Groups.MAIN) ->
           onAdminRequest(nanos, request);
       default -> {}
     }
@@ -330,71 +347,74 @@ final class Ledger {
       }
     }
 
-  /// Counts a poll as an attempt of its node to catch up. The attempt succeeds if the node has
-  /// advanced, or has applied all committed entries and the whole log of the leader.
-  void onPoll(long nanos, Entry.Polled poll) {
-    Obligation catchUp = new Obligation(Kind.CATCH_UP, poll.node(), name);
-    if (poll.status().isEmpty()) {
-      if (!isMain() || events.hasReportedStatus(poll.node())) {
-        fail(catchUp, nanos, nanos, () -> "it is running, but does not report its status");
+    /// Counts a poll as an attempt of its node to catch up. The attempt succeeds if the node has
+    /// advanced, or has applied all committed entries and the whole log of the leader.
+    void onPoll(long nanos, Entry.Polled poll) {
+      Obligation catchUp = new Obligation(Kind.CATCH_UP, poll.node(), name);
+      if (poll.status().isEmpty()) {
+        if (!isMain() || events.hasReportedStatus(poll.node())) {
+          fail(catchUp, nanos, nanos, () -> "it is running, but does not report its status");
+        }
+        return;
       }
-      return;
-    }
-    NodeStatus status = poll.status().get();
-    if (status.isLeader()) {
-      onLeader(nanos, status.term());
-    }
-    long applied = status.log().progress();
-    Replica replica = replica(poll.node());
-    replica.known =
-        Math.max(
-            Math.max(applied, status.log().committed()),
-            status.isLeader() ? status.log().last() : -1);
-    long due = replicas.values().stream().mapToLong(each -> each.known).max().orElseThrow();
-    long target = Math.min(replica.target, due);
-    boolean hasReached = applied < 0 || applied >= target;
-    long before = replica.applied.orElse(applied);
-    replica.target = hasReached ? Long.MAX_VALUE : target;
-    replica.applied = OptionalLong.of(Math.max(applied, before));
-    replica.hasCaughtUp |=
-        hasReached
-            && hasSeenLeader
-            && replicas.values().stream().allMatch(each -> each.applied.isPresent());
-    if (hasReached || applied > before) {
-      succeed(catchUp, nanos, nanos);
-    } else {
-      fail(catchUp, nanos, nanos, () -> StallDiagnosis.describeLag(status.log(), target));
-    }
-  }
-
-  Replica replica(String node) {
-    return replicas.computeIfAbsent(node, _ -> new Replica());
-  }
-
-  /// Counts each term with a leader as an attempt, which succeeds if the leader lasts.
-  void onLeader(long nanos, long ledTerm) {
-    hasSeenLeader = true;
-    if (ledTerm == NodeStatus.NO_TERM) {
-      // Without terms, a deposed leader's claim can't be told from a new one.
-      return;
-    }
-    Obligation leader = new Obligation(Kind.LASTING_LEADER, "", name);
-    if (nanos - electedNanos
-            >= Math.min(
-                STABLE_ELECTIONS * setup.electionNanos(),
-                Liveness.patienceNanos(setup.recoveryNanos()))
-        && ledTerm == term) {
-      succeed(leader, nanos, nanos);
-    }
-    if (ledTerm > term) {
-      // A leader from before the window may well be deposed by a node that has returned.
-      if (term >= 0 && electedNanos > window.fromNanos() + setup.electionNanos()) {
-        fail(leader, electedNanos, nanos, () -> "the last of their successors led term " + ledTerm);
+      NodeStatus status = poll.status().get();
+      if (status.isLeader()) {
+        onLeader(nanos, status.term());
       }
-      term = ledTerm;
-      electedNanos = nanos;
+      long applied = status.log().progress();
+      Replica replica = replica(poll.node());
+      replica.known =
+          Math.max(
+              Math.max(applied, status.log().committed()),
+              status.isLeader() ? status.log().last() : -1);
+      long due = replicas.values().stream().mapToLong(each -> each.known).max().orElseThrow();
+      long target = Math.min(replica.target, due);
+      boolean hasReached = applied < 0 || applied >= target;
+      long before = replica.applied.orElse(applied);
+      replica.target = hasReached ? Long.MAX_VALUE : target;
+      replica.applied = OptionalLong.of(Math.max(applied, before));
+      replica.hasCaughtUp |=
+          hasReached
+              && hasSeenLeader
+              && replicas.values().stream().allMatch(each -> each.applied.isPresent());
+      if (hasReached || applied > before) {
+        succeed(catchUp, nanos, nanos);
+      } else {
+        fail(catchUp, nanos, nanos, () -> StallDiagnosis.describeLag(status.log(), target));
+      }
     }
-  }
 
+    Replica replica(String node) {
+      return replicas.computeIfAbsent(node, _ -> new Replica());
+    }
+
+    /// Counts each term with a leader as an attempt, which succeeds if the leader lasts.
+    void onLeader(long nanos, long ledTerm) {
+      hasSeenLeader = true;
+      if (ledTerm == NodeStatus.NO_TERM) {
+        // Without terms, a deposed leader's claim can't be told from a new one.
+        return;
+      }
+      Obligation leader = new Obligation(Kind.LASTING_LEADER, "", name);
+      if (nanos - electedNanos
+              >= Math.min(
+                  STABLE_ELECTIONS * setup.electionNanos(),
+                  Liveness.patienceNanos(setup.recoveryNanos()))
+          && ledTerm == term) {
+        succeed(leader, nanos, nanos);
+      }
+      if (ledTerm > term) {
+        // A leader from before the window may well be deposed by a node that has returned.
+        if (term >= 0 && electedNanos > window.fromNanos() + setup.electionNanos()) {
+          fail(
+              leader,
+              electedNanos,
+              nanos,
+              () -> "the last of their successors led term " + ledTerm);
+        }
+        term = ledTerm;
+        electedNanos = nanos;
+      }
+    }
   }
 }

@@ -1,6 +1,5 @@
 package dev.labrys.checker.run.liveness;
 
-import dev.labrys.history.record.Topology;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
@@ -13,6 +12,7 @@ import dev.labrys.history.record.Request;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Timed;
+import dev.labrys.history.record.Topology;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -60,7 +60,10 @@ public final class LivenessWatch {
         switch (timed.entry()) {
           case Entry.FaultChanged _, Entry.ErrorInjected _, Entry.PhaseStarted _ -> true;
           case Entry.GroupsReported report ->
-              report.statuses().filter(all -> !all.keySet().equals(groups.put(report.node(), all.keySet()))).isPresent();
+              report
+                  .statuses()
+                  .filter(all -> !all.keySet().equals(groups.put(report.node(), all.keySet())))
+                  .isPresent();
           case Entry.Polled poll -> states.put(poll.node(), poll.state()) != poll.state();
           default -> false;
         };
@@ -142,7 +145,8 @@ public final class LivenessWatch {
 
   /// Returns whether an outage is proven, and something has been failing for two bounds.
   public boolean isStuck() {
-    return violated.isPresent() && debts(nowNanos).anyMatch(debt -> nowNanos - debt.fromNanos >= 2 * boundNanos);
+    return violated.isPresent()
+        && debts(nowNanos).anyMatch(debt -> nowNanos - debt.fromNanos >= 2 * boundNanos);
   }
 
   /// Returns the last request of each obligation that has been failing since before `nanos`.

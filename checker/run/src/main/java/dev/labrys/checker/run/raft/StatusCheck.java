@@ -1,9 +1,5 @@
 package dev.labrys.checker.run.raft;
 
-import dev.labrys.checker.result.Violation;
-import dev.labrys.history.record.Groups;
-import java.util.Comparator;
-import java.util.TreeMap;
 import static dev.labrys.history.record.FaultEffect.CHANGES_MEMBERSHIP;
 import static dev.labrys.history.record.FaultEffect.DELAYS_WRITES;
 import static dev.labrys.history.record.FaultEffect.FAILS_WRITES;
@@ -11,18 +7,22 @@ import static dev.labrys.history.record.FaultEffect.MAY_RESTART_PROCESS;
 import static dev.labrys.history.record.FaultEffect.STOPS_PROCESS;
 
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Groups;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.Timed;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -79,7 +79,9 @@ public final class StatusCheck {
   public Optional<CheckResult> result() {
     return groups.entrySet().stream()
         .flatMap(group ->
-            group.getValue().check().checkResults().stream().limit(1).map(result -> naming(group.getKey(), result)))
+            group.getValue().check().checkResults().stream()
+                .limit(1)
+                .map(result -> naming(group.getKey(), result)))
         .max(Comparator.comparing(CheckResult::status));
   }
 
@@ -104,24 +106,33 @@ public final class StatusCheck {
   public void accept(Timed<?> timed) {
     if (timed.entry() instanceof Entry.Polled polled
         && events.setup().nodes().contains(polled.node())) {
-      events.groups().split(timed.nanos(), polled).forEach((name, own) -> accept(timed.nanos(), group(name), own));
+      events
+          .groups()
+          .split(timed.nanos(), polled)
+          .forEach((name, own) -> accept(timed.nanos(), group(name), own));
     }
   }
 
   private Group group(String name) {
     return groups.computeIfAbsent(
         name,
-        _ -> new Group(new RaftCheck(events, Set.of(Feature.STATE, Feature.UNORDERED), _ -> false), new HashMap<>()));
+        _ ->
+            new Group(
+                new RaftCheck(events, Set.of(Feature.STATE, Feature.UNORDERED), _ -> false),
+                new HashMap<>()));
   }
 
   private void accept(long nanos, Group group, Entry.Polled polled) {
     Reports earlier = group.reports().computeIfAbsent(polled.node(), _ -> new Reports());
     earlier.wasDown |= polled.state() == NodeState.STOPPED;
-    polled.status().ifPresent(status -> accept(group.check(), nanos, polled.node(), status, earlier));
+    polled
+        .status()
+        .ifPresent(status -> accept(group.check(), nanos, polled.node(), status, earlier));
     earlier.pollNanos = nanos;
   }
 
-  private void accept(RaftCheck check, long nanos, String node, NodeStatus status, Reports earlier) {
+  private void accept(
+      RaftCheck check, long nanos, String node, NodeStatus status, Reports earlier) {
     int number = events.setup().nodes().indexOf(node) + 1;
     long clockNanos = events.origin().monotonicNanos() + nanos;
     if (!status.hasTerm()) {

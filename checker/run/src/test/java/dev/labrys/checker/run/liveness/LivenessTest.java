@@ -112,6 +112,21 @@ final class LivenessTest {
     verdict(Status.VALID);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, VALID", "false, INVALID"})
+  void modelWithItsOwnCheckMayRefuseAKeyButMustAnswer(boolean isRefused, Status expected) {
+    run = RunScript.checkedBy(Map.of("stream", _ -> {}));
+    start();
+    until(
+        10,
+        () -> {
+          serve();
+          request("write", "n1", 7, isRefused ? Outcome.failed() : Outcome.unknown(), Map.of());
+        });
+
+    verdict(expected);
+  }
+
   @Test
   void doesNotCountStallsAsJudged() {
     run.stall(2, 3);

@@ -18,7 +18,8 @@ import java.util.function.Supplier;
 /// many client libraries find their plugins.
 public record LoadedClients(ClientFactory factory, ClassLoader loader) implements ClientFactory {
   @Override
-  public Client client(SequencedMap<NodeId, Address> nodes, Client.Routing routing, SystemSettings settings) {
+  public Client client(
+      SequencedMap<NodeId, Address> nodes, Client.Routing routing, SystemSettings settings) {
     Client client = call(() -> factory.client(nodes, routing, settings));
     return new Client() {
       @Override
@@ -31,11 +32,6 @@ public record LoadedClients(ClientFactory factory, ClassLoader loader) implement
         client.close();
       }
     };
-  }
-
-  @Override
-  public Client.Routing routing() {
-    return factory.routing();
   }
 
   @Override

@@ -1,0 +1,125 @@
+import dev.labrys.cluster.Action;
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Client;
+import dev.labrys.cluster.ClientFactory;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.SystemSettings;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+import org.apache.ignite.client.IgniteClient;
+import org.apache.ignite.lang.TraceableException;
+import org.apache.ignite.table.KeyValueView;
+import org.apache.ignite.tx.Transaction;
+
+/// Performs the transactions of `list-append` through Ignite's thin client, without its retries.
+public final class IgniteClients implements ClientFactory {
+  /// The client would fill the terminal with warnings about the faults.
+  private static final Logger LOG = Logger.getLogger("org.apache.ignite");
+
+  static {
+    LOG.setLevel(Level.OFF);
+  }
+
+  @Override
+  public Client client(
+      SequencedMap<NodeId, Address> nodes, Client.Routing routing, SystemSettings settings) {
+    return new Session(nodes.firstEntry().getValue(), settings.keyPrefix());
+  }
+
+  private static final class Session implements Client {
+    private final Address node;
+    private final String keyPrefix;
+    private IgniteClient client;
+    private KeyValueView<String, String> lists;
+    private long deadlineNanos;
+
+    Session(Address node, String keyPrefix) {
+      this.node = node;
+      this.keyPrefix = keyPrefix;
+    }
+
+    @Override
+    public Reply invoke(Action action, Duration timeout) {
+      deadlineNanos = System.nanoTime() + timeout.toNanos();
+      Transaction transaction = null;
+      boolean isCommitting = false;
+      try {
+        connect();
+        transaction = await(client.transactions().beginAsync());
+        List<Value> steps = new ArrayList<>();
+        for (Value step : action.input().asList()) {
+          steps.add(perform(transaction, keyPrefix + action.key() + "/", step));
+        }
+        isCommitting = true;
+        await(transaction.commitAsync());
+        return Reply.of(new Outcome.Ok(new Value.Sequence(steps)));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return Reply.unknown("interrupted");
+      } catch (ExecutionException | TimeoutException | RuntimeException e) {
+        if (transaction != null && !isCommitting) {
+          transaction.rollbackAsync();
+        }
+        return isCommitting ? Reply.unknown(describe(e)) : Reply.failed(describe(e));
+      }
+    }
+
+    private void connect() throws InterruptedException, ExecutionException, TimeoutException {
+      if (client == null) {
+        // Building a client fails within its own timeout, and would leak if it were abandoned.
+        client = IgniteClient.builder().addresses(node.toString()).retryPolicy(null).build();
+      }
+      if (lists == null) {
+        lists = await(client.tables().tableAsync("lists")).keyValueView(String.class, String.class);
+      }
+    }
+
+    /// Performs `[:r key nil]` or `[:append key element]`, and returns it with its result.
+    private Value perform(Transaction transaction, String prefix, Value step)
+        throws InterruptedException, ExecutionException, TimeoutException {
+      List<Value> parts = step.asList();
+      String key = prefix + parts.get(1);
+      String stored = await(lists.getAsync(transaction, key));
+      if (!parts.get(2).isNil()) {
+        await(
+            lists.putAsync(
+                transaction, key, (stored == null ? "" : stored + ",") + parts.get(2).asLong()));
+        return step;
+      }
+      Stream<String> elements = stored == null ? Stream.empty() : Stream.of(stored.split(","));
+      return Value.sequence(
+          parts.get(0),
+          parts.get(1),
+          new Value.Sequence(elements.map(each -> Value.of(Long.parseLong(each))).toList()));
+    }
+
+    private <T> T await(CompletableFuture<T> future)
+        throws InterruptedException, ExecutionException, TimeoutException {
+      return future.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+
+    private static String describe(Exception e) {
+      Throwable cause = e instanceof ExecutionException ? e.getCause() : e;
+      return cause instanceof TraceableException ? cause.getMessage() : cause.toString();
+    }
+
+    @Override
+    public void close() {
+      if (client != null) {
+        client.close();
+      }
+    }
+  }
+}
