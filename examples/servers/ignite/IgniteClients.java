@@ -19,17 +19,18 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.apache.ignite.client.IgniteClient;
-import org.apache.ignite.lang.TraceableException;
+import org.apache.ignite.lang.IgniteException;
 import org.apache.ignite.table.KeyValueView;
 import org.apache.ignite.tx.Transaction;
 
 /// Performs the transactions of `list-append` through Ignite's thin client, without its retries.
 public final class IgniteClients implements ClientFactory {
-  /// The client would fill the terminal with warnings about the faults.
-  private static final Logger LOG = Logger.getLogger("org.apache.ignite");
+  /// These would fill the terminal with warnings about the faults.
+  private static final List<Logger> LOGGERS =
+      List.of(Logger.getLogger("org.apache.ignite"), Logger.getLogger("io.netty"));
 
   static {
-    LOG.setLevel(Level.OFF);
+    LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));
   }
 
   @Override
@@ -102,7 +103,7 @@ public final class IgniteClients implements ClientFactory {
       return Value.sequence(
           parts.get(0),
           parts.get(1),
-          new Value.Sequence(elements.map(each -> Value.of(Long.parseLong(each))).toList()));
+          new Value.Sequence(elements.<Value>map(each -> Value.of(Long.parseLong(each))).toList()));
     }
 
     private <T> T await(CompletableFuture<T> future)
@@ -112,7 +113,9 @@ public final class IgniteClients implements ClientFactory {
 
     private static String describe(Exception e) {
       Throwable cause = e instanceof ExecutionException ? e.getCause() : e;
-      return cause instanceof TraceableException ? cause.getMessage() : cause.toString();
+      return cause instanceof IgniteException error
+          ? error.codeAsString() + ": " + cause.getMessage()
+          : cause.toString();
     }
 
     @Override

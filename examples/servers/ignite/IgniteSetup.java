@@ -4,6 +4,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import org.apache.ignite.client.IgniteClient;
+import org.apache.ignite.lang.IgniteException;
 
 /// Initializes a cluster of three nodes, and creates the table. Labrys repeats it until it
 /// succeeds.
@@ -31,13 +32,15 @@ public final class IgniteSetup {
             .POST(HttpRequest.BodyPublishers.ofString(INIT))
             .build();
     try (HttpClient http = HttpClient.newHttpClient()) {
-      HttpResponse<String> response = http.send(init, HttpResponse.BodyHandlers.ofString());
-      if (response.statusCode() != 200) {
-        throw new IOException(response.body());
-      }
+      // An earlier attempt may have initialized the cluster, so only the next step can tell.
+      System.out.println(http.send(init, HttpResponse.BodyHandlers.ofString()).body());
     }
     try (IgniteClient client = IgniteClient.builder().addresses(args[1]).build()) {
       client.sql().executeScript(SCHEMA);
+    } catch (IgniteException e) {
+      System.out.println(e);
+      // A client that could not connect leaves its threads running.
+      System.exit(1);
     }
   }
 }

@@ -37,7 +37,8 @@ client: {class: IgniteClients, classpath: ["{build}", "{classpath}"]}
 operations: [list-append]
 level: strict-serializable
 leader:
-  log: "become leader of group"
+  # The partitions of the default zone have only one replica, and no data.
+  log: 'become leader of group, term=\d+, conf=\w+,\w'
   until: "Node <.*> stepDown"
   group: 'Node <([^/>]+)/'
   term: 'term=(\d+)'

@@ -40,11 +40,41 @@ final class ConnectingServersTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"servers/ovsdb/ovsdb.yaml", "servers/mongodb/mongodb.yaml", "dqlite/dqlite.yaml"})
+      strings = {
+        "servers/ovsdb/ovsdb.yaml",
+        "servers/mongodb/mongodb.yaml",
+        "servers/postgres/postgres.yaml",
+        "dqlite/dqlite.yaml"
+      })
   void controlsOfExampleHaveTheirVerdicts(String file) {
     CommandLineResult result = labrys("systems check --verify " + EXAMPLES.resolveSibling(file));
 
     assertThat(result.exitCode()).as("%s", result).isZero();
+  }
+
+  @Test
+  void igniteSurvivesTheLossOfAGroupsLeader() {
+    CommandLineResult run =
+        labrys(
+            "run %s -t 60s -f kill:target=leader,interval=10s,duration=10s"
+                .formatted(EXAMPLES.resolve("ignite/ignite.yaml")));
+
+    assertThat(run.out())
+        .as("%s", run)
+        .startsWith("VALID")
+        .containsPattern("failovers +in .*groups");
+  }
+
+  @Test
+  void kafkaLosesMessagesOnlyWithoutTheAcknowledgmentsOfItsReplicas() {
+    String run =
+        "run kafka --deploy containers -t 40s -f isolate:target=leader@partition,direction=both"
+            + " --set acks=";
+
+    assertThat(labrys(run + "all").out())
+        .startsWith("VALID")
+        .containsPattern("failovers +in .*partition groups \\(role broker\\)");
+    assertThat(labrys(run + "1").out()).contains("INVALID", "Lost write");
   }
 
   @Test

@@ -196,6 +196,8 @@ public final class RunText {
         }
         if (result instanceof CheckResult.Checked) {
           checked.add("linearizability");
+        } else if (result instanceof CheckResult.Leveled leveled) {
+          checked.add(leveled.verdict().required().toString());
         }
       }
     }

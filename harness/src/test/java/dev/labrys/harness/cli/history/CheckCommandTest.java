@@ -96,6 +96,39 @@ final class CheckCommandTest {
   }
 
   @Test
+  void decidesByTheRequiredLevel() throws IOException {
+    write(
+        "skew.json",
+        """
+        [{"type": "ok", "value": [["r", "x", []], ["append", "y", 1]]},
+         {"type": "ok", "value": [["r", "y", []], ["append", "x", 1]]}]
+        """);
+
+    assertThat(check("skew.json", "--level", "snapshot-isolation").exitCode()).isZero();
+    CommandLineResult skewed = check("skew.json", "--level", "serializable", "--html", "skew.html");
+    assertThat(skewed.exitCode()).isEqualTo(1);
+    assertThat(skewed.out()).contains("G2-item", "T0 read list \"x\" and did not see element 1");
+    assertThat(directory.resolve("skew.html")).content().contains("<svg", "G2-item");
+    assertThat(check("skew.json", "--level", "serializable", "--json").out())
+        .contains("\"anomaly\"");
+    CommandLineResult refused = check("skew.json", "--level", "strong-session-serializable");
+    assertThat(refused.exitCode()).isEqualTo(64);
+    assertThat(refused.err()).contains("the history names no processes");
+  }
+
+  @Test
+  void checksRegistersForSequentialConsistency() throws IOException {
+    write("stale.edn", GOOD.replace(":f :read, :value 1", ":f :read, :value nil"));
+    write(
+        "own.edn",
+        Files.readString(directory.resolve("stale.edn")).replace(":process 1", ":process 0"));
+
+    assertThat(check("stale.edn", "-m", "register").exitCode()).isEqualTo(1);
+    assertThat(check("stale.edn", "--level", "sequential").exitCode()).isZero();
+    assertThat(check("own.edn", "--level", "sequential").exitCode()).isEqualTo(1);
+  }
+
+  @Test
   void checksAllHistoriesInFolder() throws IOException {
     write("runs/1/history.edn", GOOD);
     write("runs/2/history.edn", GOOD);

@@ -45,7 +45,7 @@ final class StatusRequests {
   /// The named fields in the latest status of each node.
   private final Map<NodeId, Map<String, String>> fields = new ConcurrentSkipListMap<>();
 
-  /// The groups that the logs of each role have mentioned.
+  /// The groups that a node of each role has led, according to its log.
   private final Map<String, Set<String>> loggedGroups = new ConcurrentHashMap<>();
 
   private final Set<String> allGroups = ConcurrentHashMap.newKeySet();
@@ -130,7 +130,12 @@ final class StatusRequests {
                   server.leader().orElseThrow(), node, placeholders.apply(node.id())));
       // A follower may never mention a group, so all nodes of the role count as its members.
       Set<String> known = loggedGroups.computeIfAbsent(role, _ -> ConcurrentHashMap.newKeySet());
-      known.addAll(groups.keySet());
+      groups.forEach((group, status) -> {
+        if (status.isLeader()) {
+          known.add(group);
+        }
+      });
+      groups.keySet().retainAll(known);
       known.forEach(group -> groups.putIfAbsent(group, FOLLOWER));
       return Optional.of(groups);
     }

@@ -130,7 +130,7 @@ final class RolesTest {
     Files.writeString(
         folder.resolve("node.sh"),
         """
-        [ "$1" = shard1 ] && printf 'leads a in 3\\nleads b in 1\\nfollows b in 2\\n'
+        [ "$1" = shard1 ] && printf 'leads a in 3\\nleads b in 1\\nfollows b in 2\\nleads c in 1\\n'
         echo up
         exec sleep 600
         """);
@@ -161,8 +161,8 @@ final class RolesTest {
                   .<Map<String, NodeStatus>>map(Map::copyOf))
           .containsExactly(
               Optional.of(
-                  Map.of("a", new NodeStatus(true, 3, -1), "b", new NodeStatus(false, 2, -1))),
-              Optional.of(Map.of("a", silent, "b", silent)),
+                  Map.of("a", new NodeStatus(true, 3, -1), "c", new NodeStatus(true, 1, -1))),
+              Optional.of(Map.of("a", silent, "c", silent)),
               Optional.empty());
     }
   }

@@ -1,0 +1,81 @@
+package dev.labrys.checker.run.consistency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.labrys.checker.Status;
+import dev.labrys.checker.isolation.Level;
+import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.RunScript;
+import dev.labrys.history.Value;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.Setup;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class LevelsOfRunsTest {
+  @ParameterizedTest
+  @EnumSource(names = {"READ_COMMITTED", "SNAPSHOT_ISOLATION", "STRONG_SESSION_SERIALIZABLE"})
+  void lostAppendFailsAtALevelThatPermitsIt(Level level) {
+    RunScript run = appends(level);
+    run.phase(Entry.Phase.FINAL_READS);
+    read(run, Value.of(2));
+
+    assertThat(run.check().checkResults())
+        .filteredOn(CheckResult.Leveled.class::isInstance)
+        .extracting(CheckResult::status)
+        .containsExactly(Status.VALID);
+    assertThat(kinds(run)).containsExactly(Violation.Kind.LOST_WRITE);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"READ_COMMITTED", "SERIALIZABLE", "STRICT_SERIALIZABLE"})
+  void staleReadDuringTheLoadFailsOnlyInRealTime(Level level) {
+    RunScript run = appends(level);
+    read(run, Value.of(1));
+    run.after(1).phase(Entry.Phase.FINAL_READS);
+    read(run, Value.of(1), Value.of(2));
+
+    assertThat(kinds(run)).hasSize(level == Level.STRICT_SERIALIZABLE ? 1 : 0);
+  }
+
+  /// Returns a run in which 1 and then 2 have been appended to a list.
+  private static RunScript appends(Level level) {
+    RunScript run =
+        new RunScript(
+            new Setup(
+                RunScript.NODES,
+                List.of(new Setup.ModelCheck("list-append", level.toString())),
+                List.of(),
+                5 * RunScript.SECOND,
+                RunScript.SECOND,
+                Setup.FaultSource.NONE,
+                Map.of(),
+                true,
+                List.of(),
+                false));
+    for (int element = 1; element <= 2; element++) {
+      Value steps = step("append", Value.of(element));
+      run.after(1).clients().invoke(element, "txn", Value.nil(), steps);
+      run.after(1).clients().ok(element, steps);
+    }
+    return run.after(1);
+  }
+
+  private static void read(RunScript run, Value... elements) {
+    run.after(1).clients().invoke(9, "txn", Value.nil(), step("r", Value.nil()));
+    run.after(1).clients().ok(9, step("r", Value.sequence(elements)));
+  }
+
+  private static Value step(String function, Value argument) {
+    return Value.sequence(Value.sequence(Value.keyword(function), Value.of(0), argument));
+  }
+
+  private static List<Violation.Kind> kinds(RunScript run) {
+    return CheckResult.violations(run.check().checkResults()).stream()
+        .map(Violation::kind)
+        .toList();
+  }
+}
