@@ -71,6 +71,7 @@ public final class KafkaClients implements ClientFactory {
     long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
     try (Admin admin = Admin.create(config)) {
       while (!createTopic(admin, partitions, System.nanoTime() < deadline)) {
+        // Await is not part of the public API.
         Thread.sleep(RETRY_INTERVAL);
       }
       hasTopic = true;

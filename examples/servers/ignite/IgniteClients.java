@@ -20,7 +20,8 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.apache.ignite.client.IgniteClient;
 import org.apache.ignite.lang.IgniteException;
-import org.apache.ignite.table.KeyValueView;
+import org.apache.ignite.sql.SqlRow;
+import org.apache.ignite.sql.async.AsyncResultSet;
 import org.apache.ignite.tx.Transaction;
 
 /// Performs the transactions of `list-append` through Ignite's thin client, without its retries.
@@ -43,7 +44,6 @@ public final class IgniteClients implements ClientFactory {
     private final Address node;
     private final String keyPrefix;
     private IgniteClient client;
-    private KeyValueView<String, String> lists;
     private long deadlineNanos;
 
     Session(Address node, String keyPrefix) {
@@ -77,13 +77,10 @@ public final class IgniteClients implements ClientFactory {
       }
     }
 
-    private void connect() throws InterruptedException, ExecutionException, TimeoutException {
+    /// Building a client fails within its own timeout, and would leak if it were abandoned.
+    private void connect() {
       if (client == null) {
-        // Building a client fails within its own timeout, and would leak if it were abandoned.
         client = IgniteClient.builder().addresses(node.toString()).retryPolicy(null).build();
-      }
-      if (lists == null) {
-        lists = await(client.tables().tableAsync("lists")).keyValueView(String.class, String.class);
       }
     }
 
@@ -92,11 +89,16 @@ public final class IgniteClients implements ClientFactory {
         throws InterruptedException, ExecutionException, TimeoutException {
       List<Value> parts = step.asList();
       String key = prefix + parts.get(1);
-      String stored = await(lists.getAsync(transaction, key));
+      AsyncResultSet<SqlRow> rows = execute(transaction, "SELECT v FROM lists WHERE k = ?", key);
+      String stored =
+          rows.currentPageSize() == 0 ? null : rows.currentPage().iterator().next().stringValue(0);
       if (!parts.get(2).isNil()) {
-        await(
-            lists.putAsync(
-                transaction, key, (stored == null ? "" : stored + ",") + parts.get(2).asLong()));
+        // An UPDATE would scan and lock the whole table.
+        if (stored != null) {
+          execute(transaction, "DELETE FROM lists WHERE k = ?", key);
+        }
+        String extended = (stored == null ? "" : stored + ",") + parts.get(2).asLong();
+        execute(transaction, "INSERT INTO lists (k, v) VALUES (?, ?)", key, extended);
         return step;
       }
       Stream<String> elements = stored == null ? Stream.empty() : Stream.of(stored.split(","));
@@ -104,6 +106,11 @@ public final class IgniteClients implements ClientFactory {
           parts.get(0),
           parts.get(1),
           new Value.Sequence(elements.<Value>map(each -> Value.of(Long.parseLong(each))).toList()));
+    }
+
+    private AsyncResultSet<SqlRow> execute(Transaction transaction, String sql, Object... arguments)
+        throws InterruptedException, ExecutionException, TimeoutException {
+      return await(client.sql().executeAsync(transaction, sql, arguments));
     }
 
     private <T> T await(CompletableFuture<T> future)

@@ -39,8 +39,8 @@ level: strict-serializable
 leader:
   # The partitions of the default zone have only one replica, and no data.
   log: 'become leader of group, term=\d+, conf=\w+,\w'
-  until: "Node <.*> stepDown"
-  group: 'Node <([^/>]+)/'
+  until: Replicator is going to quit
+  group: '[Nn]ode[ =]<([^/>]+)/'
   term: 'term=(\d+)'
 cluster-sizes: [3]
 election-timeout: 10s
@@ -49,5 +49,7 @@ recovery: 100s
 client-timeout: 10s
 clients: 6
 rate: 20
+# A node takes half a minute to rejoin, so more frequent faults would leave no time for transactions.
+faults: partition:interval=30s..4m,kill:interval=30s..4m,pause:interval=30s..4m
 # raft.fsync is off by default.
 does-not-tolerate: [power-loss]

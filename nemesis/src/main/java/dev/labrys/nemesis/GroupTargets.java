@@ -138,9 +138,13 @@ final class GroupTargets {
   /// Draws a family first, so that one quorum of controllers weighs as much as all its shards.
   private Target pick(Target.Role role, List<Topology.Group> groups) throws MissedException {
     boolean isMinority = MINORITIES.contains(role);
-    List<Topology.Group> tolerant = groups.stream().filter(group -> group.spare() > 0).toList();
+    List<Topology.Group> suitable =
+        groups.stream()
+            .filter(group -> !isMinority || group.spare() > 0)
+            .filter(group -> !TargetResolver.needsLeader(role) || !isLeaderless(group))
+            .toList();
     Map<String, List<Topology.Group>> families =
-        (isMinority && !tolerant.isEmpty() ? tolerant : groups)
+        (suitable.isEmpty() ? groups : suitable)
             .stream()
                 .collect(
                     Collectors.groupingBy(
@@ -152,11 +156,15 @@ final class GroupTargets {
         members.containsKey(group.name())
             ? Optional.ofNullable(leaders.get(group.name()))
             : Optional.of(targets.anyOf(nodes));
-    if (leader.isEmpty() && TargetResolver.needsLeader(role)) {
+    if (isLeaderless(group) && TargetResolver.needsLeader(role)) {
       throw new MissedException("the group %s has no leader".formatted(group.name()));
     }
     List<NodeId> picked = targets.among(nodes).pick(role, leader);
     return Target.of(
         isMinority ? picked.subList(0, Math.clamp(group.spare(), 1, picked.size())) : picked);
+  }
+
+  private boolean isLeaderless(Topology.Group group) {
+    return members.containsKey(group.name()) && !leaders.containsKey(group.name());
   }
 }

@@ -2,8 +2,8 @@ package dev.labrys.harness.experiment;
 
 import dev.labrys.cluster.Program;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
-import dev.labrys.harness.systemfile.BuildMode;
 import dev.labrys.harness.systemfile.Workspace;
+import dev.labrys.harness.systemfile.artifacts.BuildMode;
 import java.util.Map;
 
 /// Provides the [Driver] of each cluster, and owns the builds and child processes that their runs

@@ -197,7 +197,12 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
     return Experiment.builder(cluster.plan())
         .name(name)
         .seed(seed)
-        .load(new LoadDraw(draw, cluster).load(Duration.ofNanos(timeNanos), timeout, routing))
+        .load(
+            new LoadDraw(draw, cluster)
+                .load(
+                    Duration.ofNanos(timeNanos),
+                    timeout,
+                    cluster.system().clientsFindLeader() ? Client.Routing.LEADER : routing))
         .nemesis(new Experiment.NemesisPlan(plan, recovery))
         .build();
   }

@@ -95,6 +95,14 @@ final class RunRecordTest {
                       new NodeStatus.Log(1, 2, 3, 4, 5),
                       OptionalLong.of(Long.MIN_VALUE)))),
           new Entry.Polled("n2", NodeState.PAUSED, Optional.empty()),
+          new Entry.TopologyDeclared(
+              new Topology(
+                  List.of(new Topology.Role("broker", List.of("n1"), true)),
+                  List.of(new Topology.Rule("shard", Topology.Rule.ALL, true, List.of("quorum"))),
+                  true)),
+          new Entry.GroupsReported(
+              "n1", Optional.of(new TreeMap<>(Map.of("shard.1", new NodeStatus(true, 2, -1))))),
+          new Entry.GroupsReported("n2", Optional.empty()),
           new Entry.RoleChanged("n1", true, 3),
           new Entry.Exited("n1", new UnexpectedExit(OptionalInt.empty(), true, "out\nput", 2)),
           new Entry.Panicked("n1", "nil map"),

@@ -554,11 +554,10 @@ public final class ServerCluster
         node.enqueue(server.task(() -> started.join().signal(SimProcess.SIGKILL)));
       }
       if (code.getNow(1) != 0) {
+        String last = output.isEmpty() ? "" : output.getLast();
         throw new IOException(
             "%s has failed or timed out: %s"
-                .formatted(
-                    Path.of(words.getFirst()).getFileName(),
-                    output.isEmpty() ? "" : output.getLast()));
+                .formatted(Path.of(words.getFirst()).getFileName(), last));
       }
       return String.join("\n", output);
     }

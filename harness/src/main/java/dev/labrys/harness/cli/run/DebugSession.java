@@ -3,7 +3,7 @@ package dev.labrys.harness.cli.run;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.report.Seconds;
-import dev.labrys.harness.systemfile.BuildMode;
+import dev.labrys.harness.systemfile.artifacts.BuildMode;
 import dev.labrys.history.record.node.Observer;
 import dev.labrys.sdk.internal.Breakpoint;
 import dev.labrys.sdk.node.Input;

@@ -171,7 +171,7 @@ public final class ExperimentBuilder {
                     .clientTimeout()
                     .orElse(Duration.ofSeconds(DEFAULT_TIMEOUT_SECONDS))
                 : timeout,
-            routing == null || cluster.tested().clientsFindLeader() ? defaultRouting() : routing),
+            routing == null ? defaultRouting() : routing),
         nemesis == null ? withDefaultRecovery(Plan.NONE) : nemesis,
         huntContext,
         isShrunk);

@@ -5,6 +5,8 @@ import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.harness.systemfile.artifacts.BuildCache;
+import dev.labrys.harness.systemfile.artifacts.BuildMode;
+import dev.labrys.harness.systemfile.artifacts.Commands;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.harness.systemfile.artifacts.MavenLibraries;
 import dev.labrys.harness.systemfile.artifacts.Memo;

@@ -2,6 +2,7 @@ package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.harness.systemfile.artifacts.Commands;
 import dev.labrys.simulator.api.SimulatedSystem;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,7 @@
 package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.Settings;
+import dev.labrys.harness.systemfile.artifacts.BuildMode;
 import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;

@@ -7,6 +7,7 @@ import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.harness.systemfile.artifacts.Commands;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

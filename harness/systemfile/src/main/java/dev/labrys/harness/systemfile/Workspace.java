@@ -10,6 +10,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.keyvalue.line.SocketDialer;
+import dev.labrys.harness.systemfile.artifacts.BuildMode;
 import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.simulator.api.InProcessFactory;
 import dev.labrys.simulator.api.SimulatedSystem;

@@ -1,4 +1,4 @@
-/// Downloads libraries, and caches the results of builds.
+/// Downloads libraries, runs builds, and caches their results.
 @NullMarked
 package dev.labrys.harness.systemfile.artifacts;
 

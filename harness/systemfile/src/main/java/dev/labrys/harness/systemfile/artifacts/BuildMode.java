@@ -1,4 +1,4 @@
-package dev.labrys.harness.systemfile;
+package dev.labrys.harness.systemfile.artifacts;
 
 import dev.labrys.sdk.internal.Breakpoint;
 import dev.labrys.simulator.api.Debuggee;

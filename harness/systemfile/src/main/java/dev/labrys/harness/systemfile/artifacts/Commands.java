@@ -1,4 +1,4 @@
-package dev.labrys.harness.systemfile;
+package dev.labrys.harness.systemfile.artifacts;
 
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.host.ExternalCommand;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Runs the commands that build and install a system, and reports their progress.
-final class Commands {
+public final class Commands {
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
   private Commands() {}
@@ -23,12 +23,12 @@ final class Commands {
   /// @param purpose names the command in error messages, such as "the build"
   /// @param folder the working directory
   /// @throws SystemMissingException if it fails; the message includes its last output
-  static String run(String purpose, List<String> command, Path folder) throws IOException {
+  public static String run(String purpose, List<String> command, Path folder) throws IOException {
     return run(purpose, command, folder, Map.of());
   }
 
   /// @param variables the variables to add to the environment of the command
-  static String run(
+  public static String run(
       String purpose, List<String> command, Path folder, Map<String, String> variables)
       throws IOException {
     ProcessBuilder builder =
