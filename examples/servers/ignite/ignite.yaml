@@ -2,6 +2,7 @@
 name: ignite
 settings:
   version: {default: 3.1.0, type: version}
+  config: {type: file, description: Further lines of the configuration}
 maven:
   - org.apache.ignite:ignite-runner:{version}
   - org.apache.ignite:ignite-client:{version}
@@ -28,6 +29,7 @@ templates:
     ignite.rest.port = {admin-port}
     ignite.storage.profiles.default.engine = aipersist
     ignite.storage.profiles.default.sizeBytes = 268435456
+    {config}
 # The client port opens only once the cluster is initialized.
 ready: Components started
 start-timeout: 4m

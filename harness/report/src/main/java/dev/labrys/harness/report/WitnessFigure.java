@@ -126,15 +126,16 @@ final class WitnessFigure {
     return """
     <section class="card witness">
     <h2>%s: %s</h2>
-    <p class="hint">This violates %s, and every level that implies it. %s</p>
-    %s</section>
+    <p class="hint">This violates %s, and every level that implies it.</p>
+    %s<p>%s</p>
+    </section>
     """
         .formatted(
             witness.name(),
             Html.escape(witness.description()),
             witness.level(),
-            conclusion(witness),
-            limit(witness.cases()).stream().map(this::figure).collect(Collectors.joining()));
+            limit(witness.cases()).stream().map(this::figure).collect(Collectors.joining()),
+            conclusion(witness));
   }
 
   private String figure(Witness.Case each) {
