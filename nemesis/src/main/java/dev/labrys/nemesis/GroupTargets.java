@@ -71,14 +71,16 @@ final class GroupTargets {
 
   /// Requires that `state` leaves a quorum of the cluster and of each group untouched.
   void requireQuorums(DesiredState state) throws MissedException {
-    String problem = "together with the other faults, it would leave fewer than %d healthy nodes%s";
     int majority = cluster.constraints().minUntouched();
     if (state.untouched(cluster.nodes()) < majority) {
-      throw new MissedException(problem.formatted(majority, ""));
+      throw new MissedException(
+          "together with the other faults, it would leave fewer than %d healthy nodes"
+              .formatted(majority));
     }
     for (Topology.Group group : all()) {
       if (state.untouched(nodesOf(group)) < group.quorum()) {
-        throw new MissedException(problem.formatted(group.quorum(), " in " + group.name()));
+        throw new MissedException(
+            "%s would lose its quorum, which needs 'allow-majority-loss'".formatted(group.name()));
       }
     }
   }

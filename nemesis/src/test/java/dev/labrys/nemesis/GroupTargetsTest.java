@@ -83,7 +83,7 @@ final class GroupTargetsTest {
 
     assertThatThrownBy(
             () -> groups.requireQuorums(DesiredState.of(cluster.nodes(), List.of(kill("c1+c3")))))
-        .hasMessageEndingWith("fewer than 2 healthy nodes in quorum");
+        .hasMessageStartingWith("quorum would lose its quorum");
   }
 
   private static Fault kill(String target) {

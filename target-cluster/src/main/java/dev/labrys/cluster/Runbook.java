@@ -211,6 +211,16 @@ public record Runbook(
         versions);
   }
 
+  /// Returns a copy that ends its setup with `step`.
+  public Runbook then(Step step) {
+    return new Runbook(
+        startTimeout,
+        Stream.concat(setup.stream(), Stream.of(step)).toList(),
+        commands,
+        initial,
+        versions);
+  }
+
   public Duration timeout() {
     return startTimeout.orElse(DEFAULT_TIMEOUT);
   }

@@ -8,7 +8,10 @@ public final class AmbiguousWriteException extends IllegalArgumentException {
 
   AmbiguousWriteException(Value key, Value value) {
     super(
-        "levels can be checked only if values are unique, but %s was written%s twice"
-            .formatted(value.brief(), key.isNil() ? "" : " to key " + key.brief()));
+        "levels can be checked only if values are unique, but %s was written%s %s"
+            .formatted(
+                value.brief(),
+                key.isNil() ? "" : " to key " + key.brief(),
+                value.isNil() ? "although it is the initial value" : "twice"));
   }
 }

@@ -75,6 +75,11 @@ public enum Level {
   public static Level parse(String name) {
     List<String> names = Stream.of(values()).map(Level::toString).toList();
     int index = names.indexOf(name.replace("strong-serializable", "strict-serializable"));
+    if (name.equals("repeatable-read")) {
+      throw new IllegalArgumentException(
+          "databases mean different things by repeatable-read: choose snapshot-isolation, as for"
+              + " PostgreSQL, or serializable");
+    }
     if (index < 0) {
       throw new IllegalArgumentException(NameSuggestions.unknownName("level", name, names));
     }

@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /// A history of transactions on append-only lists, in about 70 bytes for each.
@@ -148,6 +149,16 @@ public final class Transactions {
   /// Returns the number of transactions that succeeded.
   public int successes() {
     return acknowledged.cardinality();
+  }
+
+  /// Returns whether the result of any read is known.
+  public boolean hasReads() {
+    return !reads.isEmpty();
+  }
+
+  /// Returns the codes of the elements that a [divergent][#isDivergent] read returned.
+  int[] divergentRead(int step) {
+    return Objects.requireNonNull(divergentReads.get(step));
   }
 
   /// Returns a transaction as an operation. Unless it succeeded, its reads are omitted.

@@ -76,11 +76,8 @@ final class Versions {
     for (int position = 0; position < observed.length; position++) {
       int element = elements.get(position);
       int append = appends.get(element);
-      if (append == LongIntMap.ABSENT) {
-        return new BadRead(Anomaly.GARBAGE_READ, firstRead(steps, position), element, NONE);
-      }
-      if (history.hasFailed(history.owner(append))) {
-        return new BadRead(Anomaly.G1A, firstRead(steps, position), element, append);
+      if (!mayHaveCommitted(append)) {
+        return uncommitted(firstRead(steps, position), element, append);
       }
       if (ranks[append] != UNREAD) {
         return new BadRead(Anomaly.DUPLICATE_ELEMENTS, firstRead(steps, position), element, append);
@@ -90,7 +87,17 @@ final class Versions {
       committed.set(history.owner(append));
     }
     BadRead reordered = markIntermediate(steps);
-    return reordered != null ? reordered : rankReads(steps, observed);
+    return reordered != null ? reordered : rankReads(steps, observed, appends);
+  }
+
+  private boolean mayHaveCommitted(int append) {
+    return append != LongIntMap.ABSENT && !history.hasFailed(history.owner(append));
+  }
+
+  private static BadRead uncommitted(int read, int element, int append) {
+    return append == LongIntMap.ABSENT
+        ? new BadRead(Anomaly.GARBAGE_READ, read, element, NONE)
+        : new BadRead(Anomaly.G1A, read, element, append);
   }
 
   private LongIntMap appendsByElement(int[] steps) {
@@ -138,7 +145,7 @@ final class Versions {
   }
 
   /// @param observed the append at each position of the longest read
-  private @Nullable BadRead rankReads(int[] steps, int[] observed) {
+  private @Nullable BadRead rankReads(int[] steps, int[] observed, LongIntMap appends) {
     IntList own = new IntList();
     for (int step : steps) {
       if (own.size() > 0 && history.owner(own.get(0)) != history.owner(step)) {
@@ -149,6 +156,11 @@ final class Versions {
         continue;
       }
       if (history.isDivergent(step)) {
+        for (int element : history.divergentRead(step)) {
+          if (!mayHaveCommitted(appends.get(element))) {
+            return uncommitted(step, element, appends.get(element));
+          }
+        }
         int other = firstRead(steps, Math.min(history.value(step), observed.length) - 1);
         return new BadRead(Anomaly.INCOMPATIBLE_ORDER, step, 0, other);
       }

@@ -166,8 +166,14 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
     for (Fault fault : experiment.nemesis().plan().faults()) {
       if (!nodes.containsAll(fault.nodes())) {
         throw new InvalidInputException(
-            "%s: the cluster has only the nodes %s; other targets are %s"
-                .formatted(fault, nodes, Target.roles()));
+            "%s: the cluster has only the nodes %s; other targets are %s%s"
+                .formatted(
+                    fault,
+                    nodes,
+                    Target.roles(),
+                    experiment.cluster().topology().isSingleGroup()
+                        ? ""
+                        : ", each also with @ROLE or @GROUP"));
       }
       fault
           .find(FaultOption.TARGET)

@@ -31,10 +31,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -224,7 +224,7 @@ final class RealRun {
           || (!hasStatus && elapsed > STATUS_TIMEOUT.toNanos())) {
         return;
       }
-      Map<String, Boolean> isLed = new HashMap<>();
+      Map<String, Boolean> isLed = new TreeMap<>();
       for (NodeId node : cluster.nodes()) {
         Optional<NodeStatus> status = cluster.status(node);
         hasStatus |= status.isPresent();
@@ -236,6 +236,10 @@ final class RealRun {
                     (group, own) -> isLed.merge(group, own.isLeader(), Boolean::logicalOr)));
       }
       hasStatus |= !isLed.isEmpty();
+      isLed.entrySet().stream()
+          .filter(group -> !group.getValue())
+          .findFirst()
+          .ifPresent(group -> progress.step("waiting for a leader of the group " + group.getKey()));
       hasLeader = isLed.isEmpty() ? hasLeader : !isLed.containsValue(false);
       // Not Await.until: the timeout depends on whether any node reports its status.
       Thread.sleep(POLL_INTERVAL);
@@ -357,10 +361,15 @@ final class RealRun {
           new Entry.ReportsDeclared("status", silent.size() < experiment.cluster().nodes()));
     }
     Groups groups = recorder.events().groups();
-    if (groups.topology().reportsGroups() && experiment.cluster().running().isEmpty()) {
+    if (groups.topology().reportsGroups()
+        && recorder.events().setup().nodes().stream().noneMatch(groups::hasReported)) {
+      String problem =
+          "no node has reported a group: check 'group-status' or 'leader' in the system file";
+      // The clients of an existing cluster may lack the permission to ask, and can't read its logs.
       recorder.record(
-          new Entry.ReportsDeclared(
-              "groups", recorder.events().setup().nodes().stream().anyMatch(groups::hasReported)));
+          experiment.cluster().running().isEmpty()
+              ? new Entry.Malfunction(problem)
+              : new Entry.Remark(problem));
     }
     if (!silent.isEmpty() && experiment.cluster().tested().reportsStatus()) {
       recorder.record(

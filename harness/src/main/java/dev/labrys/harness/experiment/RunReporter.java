@@ -163,7 +163,7 @@ public final class RunReporter {
     List<Story> stories = new ArrayList<>();
     for (Violation violation : judged.violations()) {
       try {
-        stories.add(Stories.of(judged, record, violation));
+        stories.add(Stories.of(judged, record, violation).withNodes(record.setup().nodes()));
       } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
         stories.add(Story.of(violation).withNotes(List.of("The story could not be told: " + e)));
       }

@@ -118,6 +118,9 @@ public final class SystemCheck {
       if (plan.operations().supports(MODEL)) {
         new SystemCheck(started, plan, listener).perform(progress);
       }
+      if (started.cluster().topology().reportsGroups()) {
+        listener.accept(GroupCheck.perform(started, plan));
+      }
       progress.accept("deleting the files of all nodes");
       listener.accept(new WipeCheck(started, plan).perform());
     }
@@ -132,7 +135,9 @@ public final class SystemCheck {
       return;
     }
     checkCas();
-    reportStatus();
+    if (cluster.topology().isSingleGroup() || !leaders().isEmpty()) {
+      reportStatus();
+    }
     if (cluster.capabilities().has(Capability.CUT_LINKS) && cluster.nodes().size() > 1) {
       checkPartition();
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The roles of a cluster's nodes, and what its groups need to be available.
 ///
@@ -107,6 +108,24 @@ public record Topology(List<Role> roles, List<Rule> rules, boolean reportsGroups
         ruleNamed(name)
             .or(() -> ruleNamed(familyOf(name)))
             .orElse(new Rule(name, Rule.MAJORITY, false, List.of())));
+  }
+
+  /// Returns a sentence for each rule that does not fit the `groups` of a run.
+  public List<String> mismatches(List<Group> groups) {
+    List<String> problems = new ArrayList<>();
+    for (Rule rule : rules) {
+      Stream.concat(Stream.of(rule.name()), rule.dependencies().stream())
+          .filter(name -> groups.stream().noneMatch(group -> group.isNamed(name)))
+          .forEach(name -> problems.add("no node has reported a group named " + name));
+    }
+    for (Group group : groups) {
+      if (group.rule().quorum() != Rule.ALL && group.rule().quorum() > group.members().size()) {
+        problems.add(
+            "%s has a quorum of %d, but only the members %s"
+                .formatted(group.name(), group.rule().quorum(), group.members()));
+      }
+    }
+    return problems;
   }
 
   private Optional<Rule> ruleNamed(String name) {

@@ -5,9 +5,11 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.FailureReason;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Performs each action as one interactive transaction.
@@ -44,12 +47,17 @@ public final class SqlClient implements Client {
   /// The class of the SQL states of a missing table.
   private static final String ACCESS_RULE_VIOLATION = "42";
 
+  /// The classes of errors that no retry mends: in parameters, features, data, the login, the name
+  /// of a database or schema, and statements.
+  private static final Pattern MISCONFIGURED = Pattern.compile("(07|0A|22|28|3D|3F|42).*");
+
   private final Database database;
   private final List<Map.Entry<NodeId, Address>> nodes;
   private final Routing routing;
   private final Semaphore sessions = new Semaphore(MAX_SESSIONS);
   private @Nullable Session session;
   private int current;
+  private volatile String lastState = "";
 
   /// Opens a connection to a node.
   @FunctionalInterface
@@ -93,6 +101,23 @@ public final class SqlClient implements Client {
       current = (current + 1) % nodes.size();
     }
     return reply.from(node);
+  }
+
+  /// Executes every statement once, so that a mistake in them is not blamed on the database.
+  ///
+  /// @throws InvalidInputException if the database rejects the login or a statement
+  /// @throws IOException if it fails in a way that may pass
+  public void tryStatements(Duration timeout) throws IOException {
+    lastState = "";
+    Reply reply =
+        invoke(new Action(SqlTransaction.TRIAL, "write", Value.nil(), Value.nil()), timeout);
+    if (MISCONFIGURED.matcher(lastState).matches() || reply.form() != Reply.Form.VALID) {
+      throw new InvalidInputException(
+          "the database rejects what 'sql' in the system file has: " + reply.remark());
+    }
+    if (!(reply.outcome() instanceof Outcome.Ok)) {
+      throw new IOException(reply.remark());
+    }
   }
 
   @Override
@@ -251,6 +276,7 @@ public final class SqlClient implements Client {
   }
 
   private String describe(SQLException error) {
+    lastState = state(error);
     String message = database.redact().apply(String.valueOf(error.getMessage()));
     String line = (state(error) + " " + message.lines().findFirst().orElse("")).strip();
     return line.substring(0, Math.min(line.length(), MAX_REASON_LENGTH));

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 /// A row has a register's value, an account's balance, or the elements of a list, each followed by
 /// a comma.
 record SqlTransaction(Connection connection, SqlMapping mapping, String keyPrefix) {
+  /// The model of an action that only tries the statements.
+  static final String TRIAL = "trial";
+
   private static final Pattern PARAMETER = Pattern.compile("(?<!:):(key|value)\\b");
   private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e");
 
@@ -39,8 +42,23 @@ record SqlTransaction(Connection connection, SqlMapping mapping, String keyPrefi
       case "list-append" -> steps(key, action.input().asList());
       case "register" -> register(key + action.key(), action);
       case "bank" -> bank(key + action.key() + "/", action);
+      case TRIAL -> trial(key);
       default -> throw new UnsupportedOperationException(action.model());
     };
+  }
+
+  /// Executes every statement, and checks what they have done.
+  private Value trial(String key) throws SQLException {
+    write(mapping.update(), key, "1,");
+    write(mapping.append(), key, "2,");
+    String found = select(key).orElse("no row");
+    if (!found.equals("1,2,")) {
+      throw new SQLException(
+          "'select' returned '%.40s' after 'update' with '1,' and 'append' with '2,'"
+              .formatted(found),
+          "42000");
+    }
+    return Value.nil();
   }
 
   private Value steps(String prefix, List<Value> steps) throws SQLException {

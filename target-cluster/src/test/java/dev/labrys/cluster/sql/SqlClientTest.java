@@ -1,14 +1,17 @@
 package dev.labrys.cluster.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -66,6 +69,21 @@ final class SqlClientTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"connect, 28P01, true", "executeUpdate, 42601, true", "connect, 08001, false"})
+  void trialTellsAMistakeFromAnOutage(String call, String state, boolean isMistake) {
+    behaviors.put(
+        call,
+        () -> {
+          throw new SQLException("no luck", state);
+        });
+    try (SqlClient client = client()) {
+      assertThatThrownBy(() -> client.tryStatements(LONG))
+          .isInstanceOf(isMistake ? InvalidInputException.class : IOException.class)
+          .hasMessageEndingWith(state + " no luck");
+    }
+  }
+
   @Test
   void transactionThatHasTimedOutNeverCommits() throws InterruptedException {
     CountDownLatch resumed = new CountDownLatch(1);
@@ -114,7 +132,7 @@ final class SqlClientTest {
     }
   }
 
-  private Client client() {
+  private SqlClient client() {
     SqlMapping mapping =
         new SqlMapping(
             SqlMapping.Isolation.SERIALIZABLE, List.of(), "", "", "", "", Set.of("40001"));

@@ -113,7 +113,7 @@ final class GroupsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"other, INVALID", "quorum, VALID"})
+  @CsvSource({"shard, INVALID", "quorum, VALID", "typo, VALID"})
   void groupIsJudgedWhileAnotherHasNoQuorumUnlessItDependsOnThat(
       String dependency, Status expected) {
     start(new Topology.Rule("shard", 2, false, List.of(dependency)));
@@ -148,6 +148,20 @@ final class GroupsTest {
     outageWithout(killed.split(" "));
 
     assertThat(liveness().status()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shard.3, 2, quorum, no node has reported a group named shard.3",
+    "shard, 2, qourum, no node has reported a group named qourum",
+    "shard, 4, quorum, shard.1 has a quorum of 4"
+  })
+  void ruleThatDoesNotFitTheGroupsIsNoPass(
+      String name, int quorum, String dependency, String problem) {
+    start(new Topology.Rule(name, quorum, false, List.of(dependency)));
+
+    assertThat(run.result(Failovers.CHECKER).isAnomaly()).isTrue();
+    assertThat(run.result(Failovers.CHECKER).reason()).startsWith(problem);
   }
 
   @Test

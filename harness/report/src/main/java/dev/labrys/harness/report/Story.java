@@ -24,7 +24,21 @@ public record Story(
     List<Message> messages,
     List<String> notes,
     List<String> background,
-    List<String> hints) {
+    List<String> hints,
+    List<String> nodes) {
+  /// Creates a story whose nodes are named n1, n2 and so on.
+  public Story(
+      Violation violation,
+      String rule,
+      List<Long> indexes,
+      List<Step> steps,
+      List<Message> messages,
+      List<String> notes,
+      List<String> background,
+      List<String> hints) {
+    this(violation, rule, indexes, steps, messages, notes, background, hints, List.of());
+  }
+
   public Story {
     indexes = List.copyOf(indexes);
     steps = List.copyOf(steps);
@@ -165,11 +179,22 @@ public record Story(
         messages,
         Stream.concat(notes.stream(), added.stream()).toList(),
         background,
-        hints);
+        hints,
+        nodes);
   }
 
   public Story withHints(List<String> functions) {
-    return new Story(violation, rule, indexes, steps, messages, notes, background, functions);
+    return new Story(
+        violation, rule, indexes, steps, messages, notes, background, functions, nodes);
+  }
+
+  public Story withNodes(List<String> names) {
+    return new Story(violation, rule, indexes, steps, messages, notes, background, hints, names);
+  }
+
+  /// Returns the name of the node with a number, which counts from 1.
+  public String nodeName(int number) {
+    return number <= nodes.size() ? nodes.get(number - 1) : "n" + number;
   }
 
   public List<String> allNotes() {
@@ -186,6 +211,7 @@ public record Story(
         messages.stream().filter(message -> !message.isContext()).toList(),
         notes,
         background,
-        hints);
+        hints,
+        nodes);
   }
 }

@@ -29,6 +29,7 @@ record StoryData(JsonGenerator json, JsonArrays arrays) {
     json.writeStringField("title", DisplayText.sentence(story.violation().describe(), LIMIT));
     json.writeStringField("rule", story.rule());
     arrays.numbers("indexes", story.indexes(), Long::longValue);
+    texts("nodes", story.nodes());
     texts("notes", story.allNotes());
     arrays.objects("steps", story.steps(), this::step);
     arrays.objects("messages", story.messages(), this::message);

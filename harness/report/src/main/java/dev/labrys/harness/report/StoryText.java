@@ -11,6 +11,7 @@ public final class StoryText {
   private static final int DETAILS_PER_STEP = 2;
   private static final String INDENT = " ".repeat(19);
   private static final int SUMMARY_LIMIT = 340;
+  private static final int NAME_LIMIT = 32;
   private static final int LOG_LINES = 5;
 
   private final Story story;
@@ -111,7 +112,10 @@ public final class StoryText {
     for (int node = 0; node < replicas.size(); node++) {
       String state = replicas.get(node).describe();
       if (!state.isEmpty()) {
-        out.paragraph(Tone.NORMAL, "n%-5d".formatted(node + 1), state);
+        out.paragraph(
+            Tone.NORMAL,
+            "%-5s ".formatted(DisplayText.text(story.nodeName(node + 1), NAME_LIMIT)),
+            state);
       }
     }
     if (story.indexes().isEmpty()) {
@@ -120,7 +124,10 @@ public final class StoryText {
     out.blank().verbatim(Tone.FAINT, "index" + row(column -> " " + story.indexes().get(column)));
     for (int node = 0; node < replicas.size(); node++) {
       Story.Replica replica = replicas.get(node);
-      out.verbatim(Tone.NORMAL, "n%-4d".formatted(node + 1) + row(column -> box(replica, column)));
+      out.verbatim(
+          Tone.NORMAL,
+          "%-5s".formatted(DisplayText.text(story.nodeName(node + 1), NAME_LIMIT))
+              + row(column -> box(replica, column)));
     }
     out.paragraph(
         Tone.FAINT,

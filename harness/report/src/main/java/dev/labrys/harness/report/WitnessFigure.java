@@ -78,6 +78,10 @@ final class WitnessFigure {
   }
 
   static String describe(Operation operation) {
+    if (lastTime(operation) == 0) {
+      // The history has no times.
+      return "process %d: %s".formatted(operation.process(), steps(operation, TEXT_LIMIT));
+    }
     return "process %d, %s to %s: %s"
         .formatted(
             operation.process(),

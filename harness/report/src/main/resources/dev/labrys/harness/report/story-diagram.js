@@ -22,20 +22,22 @@ function termClass(term) {
 /** The columns of a diagram: one for each node, after one for the clients if they take part. */
 class Lanes {
   constructor(steps, maxWidth) {
+    this.titles = ["clients", ...steps[0].replicas.map(({ name }) => name)];
     this.count = steps[0].replicas.length;
     this.first = steps.some((step) => step.exchanges.length > 0) ? CLIENTS : 1;
     this.gap = Math.max(22, Math.min(110, (maxWidth - 42) / Math.max(1, this.count - this.first)));
-    this.width = this.x(this.count) + 16;
+    this.margin = Math.max(16, ...this.titles.slice(1).map((title) => 4 * title.length));
+    this.width = this.x(this.count) + this.margin;
   }
 
   x(lane) {
-    return 26 + this.gap * (lane - this.first);
+    return 10 + this.margin + this.gap * (lane - this.first);
   }
 
   names() {
     const names = shape("svg", { width: this.width, height: 20 });
     for (let lane = this.first; lane <= this.count; lane++) {
-      names.append(shape("text", { class: "name", x: this.x(lane), y: 15, "text-anchor": "middle" }, lane === CLIENTS ? "clients" : "n" + lane));
+      names.append(shape("text", { class: "name", x: this.x(lane), y: 15, "text-anchor": "middle" }, this.titles[lane]));
     }
     return names;
   }

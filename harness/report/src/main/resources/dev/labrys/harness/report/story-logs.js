@@ -5,7 +5,7 @@ const COMPACTED = -2;
 
 /** Draws the state after a step. Entries that differ from the previous step are outlined. */
 function drawLogs(indexes, step, previous, width) {
-  const [left, boxHeight, gapWidth] = [28, 24, 14];
+  const [left, boxHeight, gapWidth] = [12 + 8 * Math.max(2, ...step.replicas.map(({ name }) => name.length)), 24, 14];
   const followsGap = indexes.map((index, i) => index > (indexes[i - 1] ?? 0) + 1);
   const boxWidth = Math.min(34, (width - left - 4 - gapWidth * followsGap.filter(Boolean).length) / indexes.length);
   let next = left;
@@ -15,7 +15,7 @@ function drawLogs(indexes, step, previous, width) {
   indexes.forEach((index, i) => centered("index", xs[i] + boxWidth / 2, 11, index));
   let y = indexes.length ? 18 : 0;
   step.replicas.forEach((replica, n) => {
-    svg.append(shape("text", { class: "name" + (step.node === n + 1 ? " acting" : ""), x: 0, y: y + (indexes.length ? 17 : 13) }, "n" + (n + 1)));
+    svg.append(shape("text", { class: "name" + (step.node === n + 1 ? " acting" : ""), x: 0, y: y + (indexes.length ? 17 : 13) }, replica.name));
     replica.log.forEach((term, i) => {
       const hasChanged = previous !== undefined && previous.replicas[n].log[i] !== term;
       const style = term === ABSENT ? "absent" : term === COMPACTED ? "compacted" : termClass(term) + (indexes[i] > (replica.commit < 0 ? replica.applied : replica.commit) ? " uncommitted" : "");

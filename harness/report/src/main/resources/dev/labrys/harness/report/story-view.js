@@ -11,6 +11,7 @@ async function openStories() {
 class StoryView {
   constructor(root, story) {
     this.story = story;
+    for (const step of story.steps) step.replicas.forEach((replica, n) => (replica.name = story.nodes[n] ?? "n" + (n + 1)));
     for (const step of story.steps) step.isContext = step.kind === "context" || step.kind === "output";
     const keySteps = story.steps.filter((step) => !step.isContext);
     keySteps.forEach((step, i) => (step.number = i + 1));

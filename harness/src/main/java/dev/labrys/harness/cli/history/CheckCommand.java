@@ -82,8 +82,8 @@ public final class CheckCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description =
           "History files, run directories, - for standard input, or directories to search for"
-              + " *.jsonl, *.edn, *.log and *.txt files, with or without .gz. Default: the latest"
-              + " run.")
+              + " *.jsonl, *.json, *.edn, *.log and *.txt files, with or without .gz. Default: the"
+              + " latest run.")
   private List<String> files = List.of();
 
   @Option(
@@ -258,8 +258,8 @@ public final class CheckCommand implements Callable<Integer> {
     String fitting = parsed == Level.SEQUENTIAL ? "register" : "list-append";
     if (model != null && !model.equals(fitting)) {
       throw CommandFailure.usage(
-          "--level %s is defined only for the model %s; omit one of the two options"
-              .formatted(parsed, fitting));
+          "--level %s applies only to histories of the model %s; omit it to check one of %s for linearizability"
+              .formatted(parsed, fitting, model));
     }
     model = fitting;
     return parsed;

@@ -33,6 +33,8 @@ import java.util.stream.IntStream;
 /// Reads and checks history files. An error in one file is reported as its result and does not stop
 /// the others.
 final class FileChecker {
+  private static final String NO_READS = "no read has a result, so there is nothing to check";
+
   private final HistoryInput input;
   private final ModelChoice models;
   private final KeyRule keys;
@@ -72,6 +74,9 @@ final class FileChecker {
     List<Event> annotations = input.readEach(name, operation -> add(operation, transactions));
     if (transactions.successes() == 0) {
       return vacuous(name, transactions.size());
+    }
+    if (!transactions.hasReads()) {
+      return new FileVerdict.Vacuous(name, NO_READS);
     }
     try {
       return leveled(
@@ -130,6 +135,10 @@ final class FileChecker {
       return vacuous(name, history.size());
     }
     if (level.equals(Optional.of(Level.SEQUENTIAL))) {
+      if (history.operations().stream()
+          .noneMatch(each -> each.isOk() && each.function().equals("read"))) {
+        return new FileVerdict.Vacuous(name, NO_READS);
+      }
       try {
         return leveled(
             name, new LevelChecker(Level.SEQUENTIAL, budget).checkRegisters(history), history);

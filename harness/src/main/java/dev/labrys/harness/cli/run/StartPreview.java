@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /// Shows what a system file expands to: each node's addresses, commands and files.
 final class StartPreview {
@@ -25,7 +24,7 @@ final class StartPreview {
   private StartPreview() {}
 
   static String describe(ClusterPlan plan, Program program) throws IOException {
-    List<NodeId> nodes = IntStream.rangeClosed(1, plan.nodes()).mapToObj(NodeId::numbered).toList();
+    List<NodeId> nodes = plan.nodeNames();
     List<String> lines = new ArrayList<>();
     lines.add("The ports and directories are examples, because each run chooses its own.");
     try (Closeable _ = program instanceof Closeable closeable ? closeable : null) {

@@ -1,12 +1,15 @@
 package dev.labrys.harness.cli.terminal;
 
 import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.history.io.HistoryFormat;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -20,6 +23,7 @@ public record HistoryFiles(List<String> names, boolean isMultiple, int skipped) 
   /// The name for standard input.
   public static final String STANDARD_INPUT = "-";
 
+  private static final int START_BYTES = 1_024;
   private static final Set<String> SUFFIXES = Set.of("jsonl", "edn", "log", "txt");
 
   public HistoryFiles {
@@ -61,7 +65,7 @@ public record HistoryFiles(List<String> names, boolean isMultiple, int skipped) 
     int found = names.size() - before;
     if (found == 0) {
       throw CommandFailure.usage(
-          "%s: no histories found; expected files named *.jsonl, *.edn, *.log or *.txt,"
+          "%s: no histories found; expected files named *.jsonl, *.json, *.edn, *.log or *.txt,"
                   .formatted(argument)
               + " with or without .gz");
     }
@@ -80,9 +84,20 @@ public record HistoryFiles(List<String> names, boolean isMultiple, int skipped) 
     return false;
   }
 
-  private static boolean isHistory(Path file) {
+  private static boolean isHistory(Path file) throws IOException {
     String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
     String plain = name.endsWith(".gz") ? name.substring(0, name.length() - 3) : name;
-    return !name.startsWith(".") && SUFFIXES.contains(plain.substring(plain.lastIndexOf('.') + 1));
+    String suffix = plain.substring(plain.lastIndexOf('.') + 1);
+    return !name.startsWith(".")
+        && (SUFFIXES.contains(suffix) || (suffix.equals("json") && mayBeElles(file)));
+  }
+
+  /// Tells Elle's histories from the other JSON files that tests leave beside them.
+  private static boolean mayBeElles(Path file) throws IOException {
+    try (InputStream in = Files.newInputStream(file)) {
+      return file.toString().endsWith(".gz")
+          || HistoryFormat.ofContent(in.readNBytes(START_BYTES))
+              .equals(Optional.of(HistoryFormat.ELLE_JSON));
+    }
   }
 }

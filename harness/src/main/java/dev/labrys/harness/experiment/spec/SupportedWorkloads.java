@@ -52,7 +52,7 @@ public record SupportedWorkloads(
       String name = all.named(workload).name();
       if (all.runningOn(operations).names().contains(name)) {
         throw new InvalidInputException(
-            "the workload '%s' needs more than the level %s, which %s promises; use one of: %s%s"
+            "the workload '%s' can't be checked at the level %s, which %s promises; use one of: %s%s"
                 .formatted(
                     name,
                     level.orElseThrow(),

@@ -5,7 +5,6 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Rule;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.raft.Waivers;
-import dev.labrys.cluster.NodeId;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.Operation;
 import dev.labrys.history.record.Entry;
@@ -67,6 +66,10 @@ record Facts(
 
   int number(String node) {
     return record.setup().nodes().indexOf(node) + 1;
+  }
+
+  String name(int number) {
+    return record.setup().nodes().get(number - 1);
   }
 
   /// Returns whether the nodes have reported their messages and writes.
@@ -154,7 +157,7 @@ record Facts(
   }
 
   Fact.Stop stop(Moment crash) {
-    String node = NodeId.numbered(crash.node).name();
+    String node = name(crash.node);
     long nanos = crash.nanos - originNanos();
     if (execution.has(Feature.UNORDERED) && !execution.has(Feature.PROCESS)) {
       return new Fact.Stop(
@@ -170,7 +173,7 @@ record Facts(
         execution.moments().stream()
             .filter(
                 other -> other.isCrash() && other.nanos == crash.nanos && other.node != crash.node)
-            .map(other -> NodeId.numbered(other.node).name())
+            .map(other -> name(other.node))
             .filter(other -> faults.stopping(node, nanos).anyMatch(fault -> fault.targets(other)))
             .distinct()
             .toList();
@@ -186,7 +189,7 @@ record Facts(
   /// Returns when a node of the violation last stopped. A poll notices an exit only later.
   long lastStopNanos() {
     return execution.moments().reversed().stream()
-        .filter(moment -> moment.isCrash() && violation.nodes().contains("n" + moment.node))
+        .filter(moment -> moment.isCrash() && violation.nodes().contains(name(moment.node)))
         .map(moment -> moment.nanos - originNanos())
         .findFirst()
         .orElse(violation.timeNanos());

@@ -274,7 +274,7 @@ final class Illustration {
                         printed.timeNanos(),
                         i + 1,
                         Story.Kind.OUTPUT,
-                        new Fact.Logged("n" + (i + 1), printed.text(), 1, 0))))
+                        new Fact.Logged(report.nodes().get(i).name(), printed.text(), 1, 0))))
         .sorted(Comparator.comparingLong(printed -> Math.abs(printed.nanos() - line.nanos())))
         .limit(2 * CONTEXT)
         .forEach(all::add);

@@ -379,7 +379,7 @@ final class Selection {
           during.stream()
               .anyMatch(line ->
                   line.rank() <= Line.PROOF
-                      && (line.node() == 0 || fault.targets("n" + line.node())));
+                      && (line.node() == 0 || fault.targets(facts.name(line.node()))));
       return affectsProof || !facts.hasSteps() ? Line.RELATED : Line.BACKGROUND;
     }
     boolean isRecent =
@@ -447,7 +447,7 @@ final class Selection {
     execution.losses.forEach((start, changes) ->
         lines.add(
             new Line(
-                violation.nodes().contains("n" + start.node) ? Line.CAUSE : Line.RELATED,
+                violation.nodes().contains(facts.name(start.node)) ? Line.CAUSE : Line.RELATED,
                 start.nanos - facts.originNanos(),
                 0,
                 Story.Kind.FAULT,

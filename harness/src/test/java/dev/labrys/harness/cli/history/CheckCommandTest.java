@@ -117,6 +117,22 @@ final class CheckCommandTest {
   }
 
   @Test
+  void findsEllesJsonInAFolderAndNamesAnAbortedRead() throws IOException {
+    write("elle/results.json", "{\"valid\": true}");
+    write("elle/appends.json", "[{\"type\": \"ok\", \"value\": [[\"append\", 1, 1]]}]");
+    write(
+        "elle/aborted.json",
+        """
+        [{"type": "ok", "value": [["append", 1, 1], ["r", 1, [1]]]},
+         {"type": "fail", "value": [["append", 1, 2]]},
+         {"type": "ok", "value": [["r", 1, [2]]]}]
+        """);
+
+    assertThat(check("elle", "--level", "read-committed").out())
+        .contains("G1a", "no read has a result", "2 histories");
+  }
+
+  @Test
   void checksRegistersForSequentialConsistency() throws IOException {
     write("stale.edn", GOOD.replace(":f :read, :value 1", ":f :read, :value nil"));
     write(

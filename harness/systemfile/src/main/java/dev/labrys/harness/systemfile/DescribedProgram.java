@@ -114,10 +114,14 @@ final class DescribedProgram
                     ? Optional.of(clients())
                     : Optional.empty(),
             node -> launched.getOrDefault(node, Map.of("id", List.of(node.name()))));
-    this.runbook =
+    Runbook declared =
         system.deployment() == Deployment.RUNNING
             ? file.operator().requestsOnly(launcher, this::call)
             : file.operator().runbook(launcher, this::call).with(system.extensions().commands());
+    this.runbook =
+        file.client().orElse(null) instanceof SqlFields
+            ? declared.then(SqlFields.trial(file, this::clients, system, declared.timeout()))
+            : declared;
   }
 
   @Override

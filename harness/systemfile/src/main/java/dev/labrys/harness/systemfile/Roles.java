@@ -63,9 +63,11 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
             .toList();
     SequencedMap<String, YamlFields> expanded = new LinkedHashMap<>();
     own.forEach((name, role) -> {
-      if (!name.matches("[a-z][a-z-]{0,19}")) {
+      if (!name.matches("[a-z][a-z0-9-]{0,19}")) {
         throw role.mapping()
-            .error("expected a role name of up to 20 lower-case letters, not '%s'".formatted(name));
+            .error(
+                "expected a role name of up to 20 lower-case letters, digits or hyphens, not '%s'"
+                    .formatted(name));
       }
       Map<String, Yaml> fields = new LinkedHashMap<>(file.fields());
       fields.putAll(Field.ROLES.readNested(role.mapping(), OWN_FIELDS).fields());
@@ -116,6 +118,9 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
     if (any.driver() != Recipe.DriverName.BINARY) {
       throw yaml.error("a system with roles can't be simulated: omit 'driver'");
     }
+    if (all.stream().anyMatch(role -> role.recipe().nodesUse("events"))) {
+      throw yaml.error("the events of nodes must be those of one Raft group: omit {events}");
+    }
     if (file.fields().containsKey(Field.CLUSTER_SIZES.key())) {
       throw yaml.error("the roles determine the number of nodes: omit 'cluster-sizes'");
     }
@@ -143,7 +148,8 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
         switch (YamlFields.text(quorum)) {
           case "majority" -> Topology.Rule.MAJORITY;
           case "all" -> Topology.Rule.ALL;
-          default -> YamlFields.integer(quorum, 1, MAX_NODES);
+          case String text when text.matches("\\d+") -> YamlFields.integer(quorum, 1, MAX_NODES);
+          default -> throw quorum.error("expected 'majority', 'all' or a number");
         },
         YamlFields.isTrue(fields.required(Field.GROUPS_IN_SYNC.key())),
         fields.items(Field.GROUPS_DEPENDS_ON.key(), YamlFields::text));

@@ -1,7 +1,13 @@
 package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.Address;
+import dev.labrys.cluster.Client;
 import dev.labrys.cluster.ClientFactory;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
@@ -10,21 +16,24 @@ import dev.labrys.cluster.sql.SqlClient;
 import dev.labrys.cluster.sql.SqlMapping;
 import java.sql.Driver;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.SequencedMap;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /// The field `sql` of a system file. [Field] describes its parts.
 record SqlFields(Template driver, Template url, YamlFields fields) implements JavaClient {
-  private static final Pattern PASSWORD =
-      Pattern.compile("(?i)\\b(password|pwd)=|//[^/@]*:[^/@]*@");
+  private static final Pattern PASSWORD = Pattern.compile("(?i)(password|pwd)=|//[^/@]*:[^/@]*@");
 
   static SqlFields parse(Yaml yaml, TemplateParser templates) {
     YamlFields fields = Field.SQL.readNested(yaml);
@@ -32,13 +41,44 @@ record SqlFields(Template driver, Template url, YamlFields fields) implements Ja
     if (PASSWORD.matcher(YamlFields.text(url)).find()) {
       throw url.error("runs would save this password; name its variable in 'password-env'");
     }
+    if (!YamlFields.text(url).contains("{node")) {
+      throw url.error(
+          "the URL must have {node}, or {node-host} and {node-port}, so that clients reach their"
+              + " nodes");
+    }
+    Yaml driver = fields.required(Field.SQL_DRIVER.key());
+    if (!YamlFields.text(driver).matches(".*(\\.jar|:.*:.*|\\})")) {
+      throw driver.error(
+          "expected the driver's GROUP:ARTIFACT:VERSION or the path of its jar, not its class");
+    }
     Set<String> known = new HashSet<>(templates.settings());
     Placeholder.NODE.names().forEach(known::add);
     Template _ = Template.parse(fields.required(Field.SQL_ISOLATION.key()), templates.settings());
     return new SqlFields(
-        templates.parse(fields.required(Field.SQL_DRIVER.key()), Field.CLIENT_CLASSPATH),
-        Template.parse(url, known),
-        fields);
+        templates.parse(driver, Field.CLIENT_CLASSPATH), Template.parse(url, known), fields);
+  }
+
+  /// Returns the step that [tries the statements][SqlClient#tryStatements] before a run.
+  static Runbook.Step trial(
+      Recipe file, Supplier<ClientFactory> clients, SystemSettings system, Duration timeout) {
+    Runbook.Task task =
+        node -> {
+          SequencedMap<NodeId, Address> own =
+              new TreeMap<>(Map.of(node.id(), node.address(Program.CLIENT_PORT)));
+          try (Client client = clients.get().client(own, Client.Routing.OWN_NODE, system)) {
+            if (client instanceof SqlClient sql) {
+              sql.tryStatements(timeout);
+            }
+          }
+        };
+    return new Runbook.Step("the first transaction", task, false, file::servesClients);
+  }
+
+  /// Rejects settings that would put a password into the URL.
+  void check(Settings settings) {
+    InvalidInputException.require(
+        !PASSWORD.matcher(url.text(Template.values(settings))).find(),
+        "runs would save the password in this setting; name its variable in 'sql.password-env'");
   }
 
   /// Returns the Maven coordinates of the driver, unless it is a file.

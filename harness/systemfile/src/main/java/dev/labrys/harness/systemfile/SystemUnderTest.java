@@ -82,6 +82,9 @@ public record SystemUnderTest(
     if (isPatchable()) {
       Fixes _ = Fixes.of(all, bugs());
     }
+    if (recipe.client().orElse(null) instanceof SqlFields sql) {
+      sql.check(all);
+    }
     return recipe.factory().map(factory -> factory.resolve(all)).orElse(all);
   }
 

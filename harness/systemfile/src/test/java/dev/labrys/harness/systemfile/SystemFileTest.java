@@ -99,6 +99,18 @@ final class SystemFileTest {
   }
 
   @Test
+  void refusesAPasswordInTheUrlOfADatabase() throws IOException {
+    String text =
+        STORE + "level: serializable\nsql: {driver: db.jar, url: 'jdbc:db://{node}?{reads}'}\n";
+
+    assertThatThrownBy(() -> system(text.replace("?{reads}", "?sslpassword=x")))
+        .hasMessageContaining("password-env");
+    SystemUnderTest system = system(text);
+    assertThatThrownBy(() -> system.resolve(Settings.of("reads=password=x")))
+        .hasMessageContaining("password-env");
+  }
+
+  @Test
   void clientsCanUseThePeerPort() throws IOException {
     Launch launch = launch(system(STORE + "client-port: peer\n"));
 

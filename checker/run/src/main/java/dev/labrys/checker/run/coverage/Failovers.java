@@ -74,8 +74,21 @@ public final class Failovers {
         : CheckResult.count(count, "term") + " had a leader";
   }
 
-  /// Says which groups and roles saw a failover, if the nodes report groups.
+  /// Says which groups and roles saw a failover, if the nodes report groups. If those are not the
+  /// ones that the system file declares, a group is missing, or was judged by the wrong rule.
   public static List<CheckResult> check(RunRecord record) {
+    Groups groups = record.events().groups();
+    List<String> problems = groups.topology().mismatches(groups.all());
+    if (!problems.isEmpty()) {
+      return List.of(
+          CheckResult.StatusOnly.anomaly(
+              CHECKER,
+              "groups differ from their declaration",
+              "%s; check 'groups' in the system file against %s"
+                  .formatted(
+                      problems.getFirst(),
+                      groups.all().stream().map(Topology.Group::family).distinct().toList())));
+    }
     Failovers failovers = new Failovers(record.events());
     return failovers.terms.containsKey(Groups.MAIN)
         ? List.of()
@@ -84,7 +97,8 @@ public final class Failovers {
 
   /// Returns a text such as `in quorum (role controller); none seen in the 6 partition groups`.
   private String describeGroups() {
-    List<Topology.Group> groups = events.groups().all();
+    List<Topology.Group> groups =
+        events.groups().all().stream().filter(group -> terms.containsKey(group.name())).toList();
     Map<String, List<Topology.Group>> families =
         groups.stream()
             .collect(

@@ -145,6 +145,12 @@ public final class FaultCoverage {
     List<String> missing = neverInjected(_ -> true);
     if (!missing.isEmpty()) {
       parts.add("requested but never injected: " + String.join(", ", missing));
+      events.faults().reversed().stream()
+          .filter(fault ->
+              fault.isMissed() && !fault.wasStarted() && missing.contains(fault.fault().kind()))
+          .findFirst()
+          .ifPresent(
+              fault -> parts.add("%s was skipped: %s".formatted(fault.fault(), fault.reason())));
     }
     events.faults().stream()
         .filter(

@@ -343,7 +343,7 @@ final class Ledger {
         claimants.add(poll.node());
         succeed(leader, nanos, nanos);
       } else if (claimants.isEmpty() && poll.status().isPresent()) {
-        fail(leader, nanos, nanos, () -> poll.node() + " answers, but does not lead it");
+        fail(leader, nanos, nanos, () -> "the members that answered were followers");
       }
     }
 
