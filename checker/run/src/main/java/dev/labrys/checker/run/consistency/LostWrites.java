@@ -2,6 +2,7 @@ package dev.labrys.checker.run.consistency;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.consistency.LostWrite.Step;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
@@ -41,14 +42,6 @@ public final class LostWrites {
   private final Set<Operation> proven;
   private final List<Operation> operations;
   private final Map<Value, List<Step>> writesByObject;
-
-  /// A read or a write of one object: an operation, or a step of a transaction.
-  private record Step(Operation operation, Value object, boolean isWrite, Value value) {
-
-    boolean precedes(Step later) {
-      return operation.isOk() && operation.returnPosition() < later.operation.callPosition();
-    }
-  }
 
   LostWrites(RunRecord record, String model) {
     this(record, model, Set.of());
@@ -167,9 +160,7 @@ public final class LostWrites {
   private Stream<LostWrite> find(String replica, Stream<Operation> reads) {
     return byObject(reads.filter(Operation::isOk), step -> !step.isWrite()).values().stream()
         .flatMap(ofObject ->
-            missing(ofObject)
-                .map(write ->
-                    new LostWrite(write.operation(), ofObject.getLast().operation(), replica)))
+            missing(ofObject).map(write -> new LostWrite(write, ofObject.getLast(), replica)))
         .sorted(REGISTERS.contains(model) ? CHRONOLOGICAL.reversed() : CHRONOLOGICAL);
   }
 

@@ -28,6 +28,9 @@ final class LevelsOfRunsTest {
         .extracting(CheckResult::status)
         .containsExactly(Status.VALID);
     assertThat(kinds(run)).containsExactly(Violation.Kind.LOST_WRITE);
+    assertThat(CheckResult.violations(run.check().checkResults()).getFirst().evidence())
+        .startsWith("a transaction's write of 1 to key 0 was acknowledged")
+        .endsWith("no final read reflects it (the last returned [2])");
   }
 
   @ParameterizedTest
