@@ -38,7 +38,7 @@ import java.util.function.Function;
 ///
 /// The control follows the audit, so it does not disturb the test, and its requests are not part of
 /// the history.
-final class LinkControl {
+public final class LinkControl {
   /// The number of writes that must succeed before the cut.
   private static final int MIN_WRITES = 5;
 
@@ -66,7 +66,7 @@ final class LinkControl {
   }
 
   /// Returns the states that cut all links between any of `nodes` and any other node of `cluster`.
-  static Map<DirectedLink, LinkState> isolating(Collection<NodeId> nodes, Cluster cluster) {
+  public static Map<DirectedLink, LinkState> isolating(Collection<NodeId> nodes, Cluster cluster) {
     Map<DirectedLink, LinkState> links = new HashMap<>();
     for (NodeId node : nodes) {
       for (NodeId other : cluster.nodes()) {

@@ -25,7 +25,7 @@ import java.util.Optional;
 ///
 /// @param timeout the timeout of a request
 /// @param maxTimeout the limit up to which that grows if replies are slow
-record ProgramConnector(
+public record ProgramConnector(
     Program program, Cluster cluster, Duration timeout, Duration maxTimeout, Timeline timeline)
     implements Connector {
   ProgramConnector(Program program, Cluster cluster, Experiment experiment, Timeline timeline) {

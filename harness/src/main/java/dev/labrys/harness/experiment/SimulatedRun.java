@@ -131,7 +131,7 @@ public final class SimulatedRun {
     return observed(experiment, drivers.of(experiment.cluster()), setup);
   }
 
-  static RunResult observed(Experiment experiment, Driver driver, Consumer<Simulation> setup)
+  public static RunResult observed(Experiment experiment, Driver driver, Consumer<Simulation> setup)
       throws IOException {
     SimulatedRun run = new SimulatedRun(new RunContext(experiment), driver);
     try {

@@ -82,7 +82,7 @@ public final class StartedCluster implements AutoCloseable {
   }
 
   /// Performs the setup steps of a system whose nodes are up.
-  static void setUp(Program program, Cluster cluster) throws IOException {
+  public static void setUp(Program program, Cluster cluster) throws IOException {
     Runbook runbook = program.runbook();
     if (!runbook.setup().isEmpty()) {
       // Creating a client starts the gateways.
@@ -148,7 +148,7 @@ public final class StartedCluster implements AutoCloseable {
     }
   }
 
-  Program program() {
+  public Program program() {
     return program;
   }
 

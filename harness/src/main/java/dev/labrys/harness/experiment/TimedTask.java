@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /// A task on a daemon thread that callers can wait for with a timeout.
-final class TimedTask<T> {
+public final class TimedTask<T> {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   /// Caps the time charged for one poll, so that a suspended process does not miss its deadlines.
@@ -25,7 +25,7 @@ final class TimedTask<T> {
     this.thread = Thread.ofPlatform().daemon().name(name).unstarted(future);
   }
 
-  static <T> TimedTask<T> start(String name, Callable<T> work) {
+  public static <T> TimedTask<T> start(String name, Callable<T> work) {
     TimedTask<T> task = new TimedTask<>(name, work);
     task.thread.start();
     return task;
@@ -65,16 +65,16 @@ final class TimedTask<T> {
     }
   }
 
-  boolean isDone() {
+  public boolean isDone() {
     return future.isDone();
   }
 
-  void interrupt() {
+  public void interrupt() {
     thread.interrupt();
   }
 
   /// Returns the result of a completed task, or throws its exception.
-  T result() throws IOException {
+  public T result() throws IOException {
     if (future.state() == Future.State.SUCCESS) {
       return future.resultNow();
     }

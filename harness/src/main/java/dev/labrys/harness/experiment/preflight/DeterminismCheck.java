@@ -1,7 +1,11 @@
-package dev.labrys.harness.experiment;
+package dev.labrys.harness.experiment.preflight;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Conclusion;
+import dev.labrys.harness.experiment.Driver;
+import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.SimulatedRun;
+import dev.labrys.harness.experiment.SimulationDriver;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.history.Operation;

@@ -1,10 +1,11 @@
-package dev.labrys.harness.experiment;
+package dev.labrys.harness.experiment.preflight;
 
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.harness.experiment.StartedCluster;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.history.record.Topology;
 import java.time.Duration;

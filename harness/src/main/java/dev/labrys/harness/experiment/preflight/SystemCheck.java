@@ -1,4 +1,4 @@
-package dev.labrys.harness.experiment;
+package dev.labrys.harness.experiment.preflight;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Capability;
@@ -12,6 +12,9 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.harness.experiment.LinkControl;
+import dev.labrys.harness.experiment.RealDriver;
+import dev.labrys.harness.experiment.StartedCluster;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.history.Outcome;

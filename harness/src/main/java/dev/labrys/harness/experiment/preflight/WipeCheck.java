@@ -1,4 +1,4 @@
-package dev.labrys.harness.experiment;
+package dev.labrys.harness.experiment.preflight;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
@@ -13,6 +13,9 @@ import dev.labrys.cluster.RealTimeline;
 import dev.labrys.cluster.container.ComposeCluster;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.harness.experiment.ProgramConnector;
+import dev.labrys.harness.experiment.StartedCluster;
+import dev.labrys.harness.experiment.TimedTask;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.SupportedWorkloads;
 import dev.labrys.history.Outcome;

@@ -27,7 +27,7 @@ public final class Commands {
     return run(purpose, command, folder, Map.of());
   }
 
-  /// @param variables the variables to add to the environment of the command
+  /// Like [#run(String, List, Path)], but adds `variables` to the environment of the command.
   public static String run(
       String purpose, List<String> command, Path folder, Map<String, String> variables)
       throws IOException {
