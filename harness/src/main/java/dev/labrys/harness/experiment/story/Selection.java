@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,7 +38,6 @@ final class Selection {
   private static final int MAX_FAILED_OPERATIONS = 100;
   private static final int MAX_COMPLAINTS = 3;
   private static final int MAX_OTHER_FAULTS = 2;
-  private static final int MAX_REPETITIONS = 2;
   private static final Comparator<Line> CLOSEST_FIRST =
       Comparator.comparingInt(Line::rank).thenComparingLong(line -> -line.nanos());
 
@@ -327,7 +327,7 @@ final class Selection {
       if (!isRedundant(change)) {
         int rank = isOnlyFault ? Line.ESSENTIAL : rank(change.recorded(), core, from);
         // Without steps, nothing shows which fault matters, so one kind must not hide the others.
-        if (rank == Line.BACKGROUND && !facts.hasSteps() && isRepeatedLater(change, changes)) {
+        if (rank == Line.BACKGROUND && !facts.hasSteps() && isInSeries(change, changes, from)) {
           rank = Line.REMOTE;
         }
         lines.add(new Line(rank, change.nanos(), 0, Story.Kind.FAULT, change));
@@ -335,13 +335,17 @@ final class Selection {
     }
   }
 
-  private static boolean isRepeatedLater(Fact.FaultChange change, List<Fact.FaultChange> all) {
-    return all.stream()
-            .filter(other -> !other.isHealing() && other.fault().kind() == change.fault().kind())
-            .filter(other -> other.recorded().startNanos() > change.recorded().startNanos())
-            .limit(MAX_REPETITIONS)
-            .count()
-        == MAX_REPETITIONS;
+  /// Returns whether a fault is neither the first of its kind since `fromNanos`, nor the last.
+  private static boolean isInSeries(
+      Fact.FaultChange change, List<Fact.FaultChange> all, long fromNanos) {
+    LongSummaryStatistics starts =
+        all.stream()
+            .filter(other -> other.fault().kind() == change.fault().kind())
+            .mapToLong(other -> other.recorded().startNanos())
+            .filter(nanos -> nanos >= fromNanos)
+            .summaryStatistics();
+    long start = change.recorded().startNanos();
+    return starts.getMin() < start && start < starts.getMax();
   }
 
   /// Returns whether other lines tell the same. The beginning of a fault also gives its end.
