@@ -68,7 +68,7 @@ final class StreamClient implements Client {
           new Outcome.Ok(
               switch (action.function()) {
                 case "publish" -> publish(action.key(), action.input(), timeout);
-                case "poll" -> poll(action.key());
+                case "poll" -> poll(action.key(), timeout);
                 case "read" -> read(action.key(), timeout);
                 default -> throw new UnsupportedOperationException(action.function());
               }));
@@ -101,11 +101,15 @@ final class StreamClient implements Client {
             .offset());
   }
 
-  private Value poll(Value key) {
+  private Value poll(Value key, Duration timeout) {
     Cursor cursor = cursors.getOrDefault(key, new Cursor(0, Value.nil()));
     seek(key, cursor.next());
     List<Value> messages = new ArrayList<>();
     long next = fetch(key, cursor.next(), messages);
+    if (next == cursor.next()) {
+      // The consumer also returns nothing if no broker answers, which must not count as a success.
+      consumer.endOffsets(List.of(partition(key)), timeout);
+    }
     cursors.put(
         key,
         new Cursor(

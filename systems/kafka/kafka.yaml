@@ -83,6 +83,8 @@ recovery: 45s
 client-timeout: 5s
 clients: 6
 rate: 60
+# A restart takes several seconds, so more frequent faults would leave little time for clients.
+faults: partition:interval=10s..60s,latency:interval=10s..60s,kill:interval=15s..90s,pause:interval=10s..60s
 # Kafka relies on replication instead of fsync.
 does-not-tolerate: [power-loss]
 verify:

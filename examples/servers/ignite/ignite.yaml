@@ -1,4 +1,5 @@
 # Apache Ignite 3 has a Raft group for each partition, and promises strict serializability.
+# docs/findings/ignite explains what runs of this version find.
 name: ignite
 settings:
   version: {default: 3.1.0, type: version}

@@ -53,10 +53,15 @@ final class ConnectingServersTest {
   }
 
   @Test
-  void igniteSurvivesTheLossOfAGroupsLeader() {
+  void igniteSurvivesTheLossOfAGroupsLeader() throws IOException {
+    // A kill after a checkpoint may lose a transaction; see docs/findings/ignite.
+    Files.writeString(
+        folder.resolve("node.conf"),
+        "ignite.storage.engines.aipersist.checkpoint.intervalMillis = 3600000");
+
     CommandLineResult run =
         labrys(
-            "run %s -t 60s -f kill:target=leader,interval=10s,duration=10s"
+            "run %s --set config=node.conf -t 60s -f kill:target=leader,interval=10s,duration=10s"
                 .formatted(EXAMPLES.resolve("ignite/ignite.yaml")));
 
     assertThat(run.out())
