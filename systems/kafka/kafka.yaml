@@ -42,6 +42,8 @@ templates:
     controller.listener.names=CONTROLLER,STATUS
     inter.broker.listener.name=BROKER
     listener.security.protocol.map=CONTROLLER:PLAINTEXT,STATUS:PLAINTEXT,BROKER:PLAINTEXT,CLIENT:PLAINTEXT
+    # By default, a broker exits if it can't reach the controllers within a minute of its start.
+    initial.broker.registration.timeout.ms=3600000
     auto.create.topics.enable=false
     min.insync.replicas=2
     broker.heartbeat.interval.ms=500

@@ -39,6 +39,9 @@ record Facts(
   private static final Pattern EXCEPTION = Pattern.compile("[\\w.$]+(Exception|Error)\\b");
   private static final int MAX_RESULTS = 4;
 
+  /// A UUID or a similar ID, which would make every error message unique.
+  private static final Pattern ID = Pattern.compile("\\b\\p{XDigit}[\\p{XDigit}-]{15,}\\b");
+
   static Facts of(RunReport report, RunRecord record, Violation violation) throws IOException {
     long end = record.events().origin().monotonicNanos() + violation.timeNanos();
     Estimates estimates = record.replay(end, _ -> new Estimates()).orElseGet(Estimates::new);
@@ -225,7 +228,8 @@ record Facts(
                         new Fact.Results.Result(
                             operation.function(),
                             operation.isOk(),
-                            errors.getOrDefault(operation.index(), "")),
+                            ID.matcher(errors.getOrDefault(operation.index(), ""))
+                                .replaceAll("...")),
                     LinkedHashMap::new,
                     Collectors.counting()));
     return new Fact.Results(
