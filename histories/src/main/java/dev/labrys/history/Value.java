@@ -167,7 +167,7 @@ public sealed interface Value {
       int first = 3;
       int last = 7;
       if (size() <= 2 * last) {
-        return toString();
+        return items.stream().map(Value::brief).toList().toString();
       }
       return Stream.of(
               items.subList(0, first).stream().map(Value::brief),

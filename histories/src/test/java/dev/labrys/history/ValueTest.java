@@ -64,5 +64,6 @@ final class ValueTest {
 
     assertThat(longOne.brief()).isEqualTo("[0, 1, 2, ... 90 more ..., 93, 94, 95, 96, 97, 98, 99]");
     assertThat(Value.sequence(Value.of(7)).brief()).isEqualTo("[7]");
+    assertThat(Value.sequence(longOne).brief()).isEqualTo("[" + longOne.brief() + "]");
   }
 }

@@ -8,6 +8,7 @@ import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /// Draws a witness: a row for each operation and for each fault around them, with time running left
@@ -37,13 +38,16 @@ final class WitnessFigure {
     this.faults = faultsAround(witness, faults);
   }
 
-  /// Returns the last faults that were active during a witness, or shortly before it.
+  /// Returns the first and last faults that were active during a witness, or shortly before it.
   static List<FaultInterval> faultsAround(Witness witness, List<FaultInterval> faults) {
     long from = witness.operations().getFirst().callTime() - AFTERMATH_NANOS;
     long to = witness.operations().stream().mapToLong(WitnessFigure::lastTime).max().orElseThrow();
     List<FaultInterval> near =
         faults.stream().filter(fault -> fault.from() <= to && fault.to() >= from).toList();
-    return near.subList(Math.max(0, near.size() - MAX_FAULTS), near.size());
+    return IntStream.range(0, near.size())
+        .filter(i -> i < MAX_FAULTS / 2 || i >= near.size() - MAX_FAULTS / 2)
+        .mapToObj(near::get)
+        .toList();
   }
 
   private static long lastTime(Operation operation) {
