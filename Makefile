@@ -71,7 +71,7 @@ mutation: ## Run mutation tests on histories and checker
 	$(MVN) -Pmutation -pl checker -am verify
 
 oracle: ## Compare every algorithm of the checker with brute force, on a million histories
-	$(NAMED)=OracleTest -Doracle.histories=1000000
+	$(NAMED)=OracleTest,LevelOracleTest -Doracle.histories=1000000
 
 stress: ## Run the longest randomized tests, and each fault ten times in containers
 	$(MVN) test '-Dtags=none() | night-random | night-clusters' -Dtest.full -Dstress
