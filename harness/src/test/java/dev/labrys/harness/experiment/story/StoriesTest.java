@@ -4,14 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.checker.result.Violation;
+import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.Run;
 import dev.labrys.harness.experiment.RunReporter;
+import dev.labrys.harness.experiment.Samples;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
+import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.MalformedRunException;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.StoryText;
 import dev.labrys.history.record.RunFiles;
+import dev.labrys.nemesis.Plan;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -95,19 +104,50 @@ final class StoriesTest {
   @Test
   void usesOperationsIfNodesReportNoEvents() throws Exception {
     Violation violation = story("reads-locally").violation();
-    RunFiles files = RunFiles.in(folder);
-    Files.delete(files.nodeEvents());
-    Files.writeString(
-        files.history(),
-        Files.readString(files.history()).replaceFirst("\"nodeEvents\":\\d+", "\"nodeEvents\":0"));
 
-    Story story = RunReporter.check(new RunFolder(folder)).stories().getFirst();
+    Story story = storyWithoutEvents();
 
     assertThat(story.messages()).isEmpty();
     assertThat(steps(story))
         .anyMatch(step -> step.text().contains("lead term"))
         .allMatch(step -> step.nanos() <= violation.timeNanos());
     assertThat(steps(story).getLast().text()).startsWith("Client");
+  }
+
+  @Test
+  void frequentFaultHidesNeitherItsFirstOccurrenceNorAnotherKind() throws Exception {
+    StringBuilder plan = new StringBuilder("0s..20s isolate:target=n3,direction=both\n");
+    plan.append("3s..3010ms pause:target=n1\n");
+    for (int millis = 1000; millis < 15_000; millis += 100) {
+      plan.append("%dms..%dms latency:target=n1\n".formatted(millis, millis + 10));
+    }
+    // So few operations that the stale read comes many seconds after the write.
+    Experiment experiment =
+        new Experiment(
+            "sparse",
+            1,
+            new ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.of("reads=local")),
+            new Experiment.Load(
+                "register:keys=1",
+                3,
+                1,
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(2),
+                Client.Routing.OWN_NODE),
+            new Experiment.NemesisPlan(Plan.parse(plan.toString()), Duration.ofSeconds(5)));
+    Run.of(experiment, new RunFolder(folder), Samples.DRIVERS).perform();
+
+    assertThat(StoryText.of(storyWithoutEvents()))
+        .contains("1.000 s  Messages from n1 are delayed", "3.000 s  n1 is paused");
+  }
+
+  private Story storyWithoutEvents() throws Exception {
+    RunFiles files = RunFiles.in(folder);
+    Files.delete(files.nodeEvents());
+    Files.writeString(
+        files.history(),
+        Files.readString(files.history()).replaceFirst("\"nodeEvents\":\\d+", "\"nodeEvents\":0"));
+    return RunReporter.check(new RunFolder(folder)).stories().getFirst();
   }
 
   @Test
