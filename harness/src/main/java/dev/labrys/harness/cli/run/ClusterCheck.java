@@ -14,6 +14,7 @@ import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.AccessCheck;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
+import dev.labrys.history.record.Topology;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -64,6 +65,9 @@ public final class ClusterCheck {
     boolean allReachable;
     try (Pods pods = Pods.connect(file)) {
       allReachable = nodes(pods, plan);
+    }
+    for (Topology.Role role : plan.topology().roles()) {
+      terminal.say("role %s: %s%n".formatted(role.name(), String.join(", ", role.nodes())));
     }
     Capabilities capabilities = drivers.of(plan).capabilities();
     for (Capability capability : LISTED) {

@@ -6,6 +6,7 @@ import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.SupportedWorkloads;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Topology;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.RandomFaults;
 import java.io.IOException;
@@ -23,7 +24,7 @@ final class RunList {
         workloads(SupportedWorkloads.of(cluster)),
         settings(cluster.tested()),
         faults(drivers.of(cluster).capabilities()),
-        groups());
+        groups() + roles(cluster.topology()));
   }
 
   private static String workloads(SupportedWorkloads supported) {
@@ -81,6 +82,14 @@ final class RunList {
         Every fault also accepts interval=1s..4s and duration=1s..5s. latency, unreliable and
         lose-packets accept links=n1>n2 instead of a target and a direction.
         """;
+  }
+
+  private static String roles(Topology topology) {
+    return topology.roles().isEmpty()
+        ? ""
+        : topology.roles().stream()
+            .map(role -> row(role.name(), String.join(", ", role.nodes())))
+            .collect(Collectors.joining("", "\nRoles, as in target=one@ROLE:\n", ""));
   }
 
   private static String row(Object name, String text) {

@@ -322,6 +322,12 @@ final class RunCommandTest {
   }
 
   @Test
+  void listsTheNodesOfEachRole() {
+    assertThat(CommandLineResult.in(folder, "run", "kafka", "--list").out())
+        .containsPattern("broker +broker1, broker2, broker3");
+  }
+
+  @Test
   void doctorRunsAllChecks() {
     CommandLineResult result = CommandLineResult.in(folder, "doctor");
 
