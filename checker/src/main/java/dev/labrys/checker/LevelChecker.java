@@ -43,13 +43,15 @@ public record LevelChecker(Level required, SearchBudget budget) {
       throw new IllegalArgumentException(required + " is no level of transactions");
     }
     long start = System.nanoTime();
-    Map<Level, Finding> findings = inapplicable(Level.TRANSACTIONAL, annotations);
+    List<Omission> omissions = Omission.in(annotations);
+    Map<Level, Finding> findings = inapplicable(Level.TRANSACTIONAL, omissions);
     List<Level> others =
         Level.TRANSACTIONAL.stream().filter(level -> !findings.containsKey(level)).toList();
     findings.putAll(
         ListLevels.decide(
             transactions, others, Limits.within(budget.timeout(), budget.memoryBytes())));
-    return new LevelVerdict(required, findings, transactions.size(), System.nanoTime() - start);
+    return new LevelVerdict(
+        required, findings, omissions, transactions.size(), System.nanoTime() - start);
   }
 
   /// Checks each key of a history of the model `register`. That is for sequential consistency if
@@ -57,14 +59,15 @@ public record LevelChecker(Level required, SearchBudget budget) {
   public LevelVerdict checkRegisters(History history) {
     long start = System.nanoTime();
     Level level = required.implies(Level.SEQUENTIAL) ? Level.SEQUENTIAL : Level.READ_COMMITTED;
-    Map<Level, Finding> findings = inapplicable(List.of(level), history.annotations());
+    List<Omission> omissions = Omission.in(history.annotations());
+    Map<Level, Finding> findings = inapplicable(List.of(level), omissions);
     findings.computeIfAbsent(level, same -> RegisterOrder.decide(history.operations(), level));
-    return new LevelVerdict(level, findings, history.size(), System.nanoTime() - start);
+    return new LevelVerdict(level, findings, omissions, history.size(), System.nanoTime() - start);
   }
 
-  private static Map<Level, Finding> inapplicable(List<Level> levels, List<Event> annotations) {
+  private static Map<Level, Finding> inapplicable(List<Level> levels, List<Omission> omissions) {
     Map<Level, Finding> findings = new EnumMap<>(Level.class);
-    for (Omission omission : Omission.in(annotations)) {
+    for (Omission omission : omissions) {
       Level.Order order =
           omission == Omission.PROCESSES ? Level.Order.SESSION : Level.Order.REAL_TIME;
       levels.stream()

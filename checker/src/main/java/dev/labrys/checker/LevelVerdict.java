@@ -3,6 +3,7 @@ package dev.labrys.checker;
 import dev.labrys.checker.isolation.Finding;
 import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.isolation.Witness;
+import dev.labrys.history.Omission;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -15,10 +16,15 @@ import java.util.stream.Stream;
 ///
 /// @param required the level that decides the status
 /// @param findings the result for each level that was examined, the weakest first
+/// @param omissions what the history does not record
 /// @param operations the number of operations
 /// @param nanos the wall-clock time of the check
 public record LevelVerdict(
-    Level required, Map<Level, Finding> findings, long operations, long nanos) {
+    Level required,
+    Map<Level, Finding> findings,
+    List<Omission> omissions,
+    long operations,
+    long nanos) {
   public LevelVerdict {
     findings = Collections.unmodifiableMap(new EnumMap<>(findings));
   }

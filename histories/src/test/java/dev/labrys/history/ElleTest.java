@@ -65,6 +65,12 @@ final class ElleTest {
   }
 
   @Test
+  void overlappingTransactionsNeedProcesses() {
+    assertThatThrownBy(() -> Texts.history("{:type :invoke :value [[:r 1 nil]]}\n".repeat(2)))
+        .hasMessageContaining("transactions that overlap need a :process");
+  }
+
+  @Test
   void limitsTheSizeOfAnOperation() {
     String text = "[{\"value\": [" + "1,".repeat(Limits.EVENT_BYTES) + "1]}]";
 

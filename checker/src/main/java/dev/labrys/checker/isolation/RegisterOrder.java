@@ -211,6 +211,7 @@ public final class RegisterOrder {
             .distinct()
             .sorted(Comparator.comparingInt(Operation::index))
             .toList(),
+        List.of(),
         List.of(new Witness.Case(List.of(), edges)));
   }
 

@@ -12,7 +12,13 @@ import java.util.stream.Stream;
 ///
 /// @param level the weakest level that it violates
 /// @param operations those that the edges connect, in call order
-public record Witness(Anomaly anomaly, Level level, List<Operation> operations, List<Case> cases) {
+/// @param evidence the other operations that the edges cite, because their reads order two appends
+public record Witness(
+    Anomaly anomaly,
+    Level level,
+    List<Operation> operations,
+    List<Operation> evidence,
+    List<Case> cases) {
   /// How one operation precedes another.
   public enum Dependency {
     /// The second wrote a later version.

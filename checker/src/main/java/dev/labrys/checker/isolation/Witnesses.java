@@ -16,6 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,6 +37,7 @@ record Witnesses(Versions versions, IntFunction<Operation> operations, IntFuncti
         bad.anomaly(),
         Level.READ_COMMITTED,
         operationsOf(IntStream.of(reader, other)),
+        List.of(),
         List.of(new Case(List.of(), List.of(edge))));
   }
 
@@ -78,13 +81,19 @@ record Witnesses(Versions versions, IntFunction<Operation> operations, IntFuncti
         smallest = smaller;
       }
     }
-    List<Case> cases = smallest.cycles().stream().map(cycle -> caseOf(cycle, level)).toList();
+    Set<Integer> readers = new TreeSet<>();
+    List<Case> cases = new ArrayList<>();
+    for (Cycle cycle : smallest.cycles()) {
+      cases.add(caseOf(cycle, level, readers));
+    }
+    IntStream.of(smallest.transactions()).forEach(readers::remove);
     Anomaly anomaly = Collections.max(cases.stream().map(Witnesses::classify).toList());
     return new Witness(
         anomaly,
         weakestLevel(anomaly, cases),
         operationsOf(IntStream.of(smallest.transactions())),
-        cases);
+        operationsOf(readers.stream().mapToInt(Integer::intValue)),
+        List.copyOf(cases));
   }
 
   private List<Operation> operationsOf(IntStream transactions) {
@@ -125,17 +134,21 @@ record Witnesses(Versions versions, IntFunction<Operation> operations, IntFuncti
             : kinds.contains(Dependency.PROCESS) ? Level.Order.SESSION : Level.Order.ANY);
   }
 
-  private Case caseOf(Cycle cycle, Level level) {
+  /// @param readers receives the transactions whose reads prove the order of two appends
+  private Case caseOf(Cycle cycle, Level level, Set<Integer> readers) {
     List<Integer> members = new ArrayList<>(cycle.transactions());
     int first = Collections.min(members, Comparator.comparingInt(history()::index));
     Collections.rotate(members, -members.indexOf(first));
     List<Edge> edges = new ArrayList<>();
     for (int i = 0; i < members.size(); i++) {
       Precedence hop = new Precedence(members.get(i), members.get((i + 1) % members.size()));
-      edges.add(
-          cycle.assumptions().contains(hop)
-              ? assumedEdge(hop)
-              : forcedEdge(hop.first(), hop.second(), level));
+      if (cycle.assumptions().contains(hop)) {
+        edges.add(assumedEdge(hop));
+      } else {
+        edges.add(forcedEdge(hop.first(), hop.second(), level));
+        orderedSteps(hop.first(), hop.second(), Dependency.WRITE_WRITE)
+            .ifPresent(appends -> readers.add(readerOf(appends)));
+      }
     }
     return new Case(
         cycle.assumptions().stream()
@@ -167,6 +180,11 @@ record Witnesses(Versions versions, IntFunction<Operation> operations, IntFuncti
   }
 
   private Optional<Edge> dataEdge(int from, int to, Dependency kind) {
+    return orderedSteps(from, to, kind).map(pair -> edge(from, to, kind, describe(pair)));
+  }
+
+  /// Returns the closest steps that make one transaction depend on another in the given way.
+  private Optional<Steps> orderedSteps(int from, int to, Dependency kind) {
     return steps(from, to)
         .filter(pair -> history().isRead(pair.first()) == (kind == Dependency.READ_WRITE))
         .filter(pair -> history().isRead(pair.second()) == (kind == Dependency.WRITE_READ))
@@ -174,8 +192,11 @@ record Witnesses(Versions versions, IntFunction<Operation> operations, IntFuncti
         .filter(pair -> versions.rank(pair.first()) < versions.rank(pair.second()))
         .min(
             Comparator.comparingInt(
-                pair -> versions.rank(pair.second()) - versions.rank(pair.first())))
-        .map(pair -> edge(from, to, kind, describe(pair)));
+                pair -> versions.rank(pair.second()) - versions.rank(pair.first())));
+  }
+
+  private int readerOf(Steps appends) {
+    return history().longestReader(history().list(appends.first()));
   }
 
   private String describe(Steps pair) {
@@ -185,7 +206,7 @@ record Witnesses(Versions versions, IntFunction<Operation> operations, IntFuncti
     if (history().isRead(pair.second())) {
       return describeRead(pair.second(), "saw", pair.first());
     }
-    String reader = label(history().longestReader(history().list(pair.first())));
+    String reader = label(readerOf(pair));
     return appendedBefore(pair)
         + (isUnread(pair.second())
             ? ", since %s saw only the former".formatted(reader)

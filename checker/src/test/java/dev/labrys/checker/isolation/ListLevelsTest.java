@@ -71,6 +71,23 @@ final class ListLevelsTest {
     assertThat(check(Level.STRICT_SERIALIZABLE, script).status()).isEqualTo(Status.VALID);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "x+1 y+1 / x+2 y+2 / x=1,2 / y=2,1 | 2 3",
+        "x+1 y+1 / x+2 y+2 / x=1,2 y=2,1   | 2",
+        "x+1 y=1 / y+1 x=1 / x=1           | ''"
+      })
+  void includesTheReadsThatProveAnOrderOfAppends(String script, String readers) {
+    Witness witness = check(Level.READ_COMMITTED, script).witness().orElseThrow();
+
+    assertThat(witness.operations()).extracting(Operation::index).containsExactly(0, 1);
+    assertThat(
+            String.join(" ", witness.evidence().stream().map(each -> "" + each.index()).toList()))
+        .isEqualTo(readers);
+  }
+
   @Test
   void refusesAnElementThatWasAppendedTwice() {
     assertThatThrownBy(() -> check(Level.SERIALIZABLE, "x+1 / x+1 / x=1"))

@@ -37,6 +37,10 @@ final class JepsenEvents {
     return nonClientEvent(op);
   }
 
+  boolean isPending(int process) {
+    return calls.containsKey(process);
+  }
+
   private Event clientEvent(JepsenOp op, int process) {
     String type = op.type;
     if (type == null) {
@@ -139,7 +143,7 @@ final class JepsenEvents {
     };
   }
 
-  private MalformedHistoryException malformed(JepsenOp op, String problem) {
+  MalformedHistoryException malformed(JepsenOp op, String problem) {
     return new MalformedHistoryException(source, op.line, op.column, problem);
   }
 }

@@ -87,6 +87,9 @@ final class JepsenParser implements EventSource {
 
   private void supplement(JepsenOp op) {
     if (op.process == null && isTransaction(op)) {
+      if (INVOKE.equals(op.type) && events.isPending(0)) {
+        throw events.malformed(op, "transactions that overlap need a :process");
+      }
       op.process = Value.of(0);
       note(Omission.PROCESSES, op);
     }

@@ -47,9 +47,12 @@ public record LevelReport(String source, LevelVerdict verdict, List<FaultInterva
   }
 
   private void explain(Witness witness, Layout out) {
+    WitnessFigure figure = new WitnessFigure(witness, verdict.omissions(), faults);
     out.blank();
-    for (Operation operation : WitnessFigure.limit(witness.operations())) {
-      out.field(Witness.label(operation.index()), WitnessFigure.describe(operation));
+    for (List<Operation> operations : List.of(witness.operations(), witness.evidence())) {
+      for (Operation operation : WitnessFigure.limit(operations)) {
+        out.field(Witness.label(operation.index()), figure.describe(operation));
+      }
     }
     for (Witness.Case each : WitnessFigure.limit(witness.cases())) {
       out.blank();
@@ -94,7 +97,7 @@ public record LevelReport(String source, LevelVerdict verdict, List<FaultInterva
   /// Returns the sections of a page that show some witnesses, and the result for each level.
   static String cards(LevelVerdict verdict, List<Witness> witnesses, List<FaultInterval> faults) {
     return witnesses.stream()
-            .map(witness -> new WitnessFigure(witness, faults).card())
+            .map(witness -> new WitnessFigure(witness, verdict.omissions(), faults).card())
             .collect(Collectors.joining())
         + """
         <section class="card">

@@ -96,6 +96,7 @@ public final class VerdictJson {
         json.writeStringField("anomaly", witness.name());
         arrays.objects("cases", witness.cases(), this::witnessCase);
         arrays.objects("operations", witness.operations(), this::operation);
+        arrays.objects("evidence", witness.evidence(), this::operation);
       }
       case Finding.Unknown(String reason) -> {
         json.writeStringField("result", "unknown");

@@ -3,10 +3,12 @@ package dev.labrys.harness.report;
 import dev.labrys.checker.isolation.Anomaly;
 import dev.labrys.checker.isolation.Witness;
 import dev.labrys.history.FaultInterval;
+import dev.labrys.history.Omission;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -31,10 +33,12 @@ final class WitnessFigure {
   private static final int BARS_START = 270;
 
   private final Witness witness;
+  private final List<Omission> omissions;
   private final List<FaultInterval> faults;
 
-  WitnessFigure(Witness witness, List<FaultInterval> faults) {
+  WitnessFigure(Witness witness, List<Omission> omissions, List<FaultInterval> faults) {
     this.witness = witness;
+    this.omissions = omissions;
     this.faults = faultsAround(witness, faults);
   }
 
@@ -81,17 +85,23 @@ final class WitnessFigure {
     return conclusion + (isCut ? " Only a part is shown; labrys check --json has all of it." : "");
   }
 
-  static String describe(Operation operation) {
-    if (lastTime(operation) == 0) {
-      // The history has no times.
-      return "process %d: %s".formatted(operation.process(), steps(operation, TEXT_LIMIT));
+  String describe(Operation operation) {
+    boolean hasTimes = lastTime(operation) != 0 && !omissions.contains(Omission.ORDER);
+    return describe(operation, hasTimes, TEXT_LIMIT);
+  }
+
+  private String describe(Operation operation, boolean showsTimes, int limit) {
+    StringJoiner prefix = new StringJoiner(", ", "", ": ").setEmptyValue("");
+    if (!omissions.contains(Omission.PROCESSES)) {
+      prefix.add("process " + operation.process());
     }
-    return "process %d, %s to %s: %s"
-        .formatted(
-            operation.process(),
-            DisplayText.timestamp(operation.callTime()),
-            DisplayText.timestamp(operation.returnTime()),
-            steps(operation, TEXT_LIMIT));
+    if (showsTimes) {
+      prefix.add(
+          DisplayText.timestamp(operation.callTime())
+              + " to "
+              + DisplayText.timestamp(operation.returnTime()));
+    }
+    return prefix + steps(operation, limit);
   }
 
   static String describe(FaultInterval fault) {
@@ -136,14 +146,20 @@ final class WitnessFigure {
     <h2>%s: %s</h2>
     <p class="hint">This violates %s, and every level that implies it.</p>
     %s<p>%s</p>
-    </section>
+    %s</section>
     """
         .formatted(
             witness.name(),
             Html.escape(witness.description()),
             witness.level(),
             limit(witness.cases()).stream().map(this::figure).collect(Collectors.joining()),
-            conclusion(witness));
+            conclusion(witness),
+            limit(witness.evidence()).stream().map(this::citation).collect(Collectors.joining()));
+  }
+
+  private String citation(Operation reader) {
+    return "<p class=\"hint\">%s (%s)</p>\n"
+        .formatted(Witness.label(reader.index()), Html.escape(describe(reader)));
   }
 
   private String figure(Witness.Case each) {
@@ -202,7 +218,7 @@ final class WitnessFigure {
               x(times, operation.callTime()),
               x(times, endTime(operation)),
               operation.isOk() ? "ok" : operation.mayHaveHappened() ? "unknown" : "failed",
-              "process %d: %s".formatted(operation.process(), steps(operation, LABEL_LIMIT)),
+              describe(operation, false, LABEL_LIMIT),
               describe(operation)));
     }
     for (FaultInterval fault : faults) {

@@ -107,7 +107,9 @@ final class CheckCommandTest {
     assertThat(check("skew.json", "--level", "snapshot-isolation").exitCode()).isZero();
     CommandLineResult skewed = check("skew.json", "--level", "serializable", "--html", "skew.html");
     assertThat(skewed.exitCode()).isEqualTo(1);
-    assertThat(skewed.out()).contains("G2-item", "T0 read list \"x\" and did not see element 1");
+    assertThat(skewed.out())
+        .contains("G2-item", "T0 read list \"x\" and did not see element 1")
+        .doesNotContain("process 0");
     assertThat(directory.resolve("skew.html")).content().contains("<svg", "G2-item");
     assertThat(check("skew.json", "--level", "serializable", "--json").out())
         .contains("\"anomaly\"");
