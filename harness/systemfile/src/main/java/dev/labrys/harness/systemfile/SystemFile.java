@@ -68,7 +68,9 @@ final class SystemFile {
         YamlFields.isTrue(fields.required(Field.PREFER_SIMULATION.key())),
         roles.all().isEmpty() && recipe.server().reportsStatus(),
         fields.optional(Field.FRAMING.key(), YamlFields::text),
-        Set.copyOf(fields.items(Field.CREDENTIALS.key(), yaml -> credential(yaml, recipe))),
+        has(fields, Field.SQL)
+            ? Set.of(Credentials.Kind.PASSWORD)
+            : Set.copyOf(fields.items(Field.CREDENTIALS.key(), yaml -> credential(yaml, recipe))),
         new LogPatterns(
             fields.optional(Field.LOG_PATTERNS.key(), SystemFile::logPatterns).orElse(Map.of())),
         HuntFields.parse(fields, settings, recipe.simulatesServers()),
@@ -204,6 +206,11 @@ final class SystemFile {
         .anyMatch(field -> has(fields, field))) {
       throw yaml.error(
           "'sql' is the only client: omit 'client', 'gateway', 'http', 'admin' and 'simulate'");
+    }
+    if (has(fields, Field.CREDENTIALS)) {
+      throw yaml.error(
+          "'sql' always uses the password of a cluster file, and only its 'url' configures TLS:"
+              + " omit 'credentials'");
     }
     if (!has(fields, Field.LEVEL)) {
       throw yaml.error("'sql' requires the 'level' that the database promises");
