@@ -10,6 +10,8 @@ public enum FailureReason {
   NO_LEADER,
   /// The client could not connect to the node.
   UNREACHABLE,
+  /// The node has rolled a transaction back, and the connection is intact.
+  ABORTED,
   /// The client knows no more than the outcome, or the request was served.
   UNSPECIFIED
 }

@@ -47,6 +47,9 @@ public final class SqlClient implements Client {
   /// The class of the SQL states of a missing table.
   private static final String ACCESS_RULE_VIOLATION = "42";
 
+  /// The class of the SQL states of a conflict or a deadlock.
+  private static final String TRANSACTION_ROLLBACK = "40";
+
   /// The classes of errors that no retry mends: in parameters, features, data, the login, the name
   /// of a database or schema, and statements.
   private static final Pattern MISCONFIGURED = Pattern.compile("(07|0A|22|28|3D|3F|42).*");
@@ -181,7 +184,7 @@ public final class SqlClient implements Client {
         if (state(e).startsWith(ACCESS_RULE_VIOLATION)) {
           database.hasSchema().set(false);
         }
-        return rollBack(open, Reply.failed(describe(e)));
+        return rollBack(open, e);
       } catch (SqlTransaction.CorruptRowException e) {
         return rollBack(
             open, Reply.failed(String.valueOf(e.getMessage())).asMalformed(Reply.Form.CORRUPT));
@@ -227,11 +230,18 @@ public final class SqlClient implements Client {
         return Reply.of(Outcome.ok(result));
       } catch (SQLException e) {
         if (database.mapping().failedCommits().contains(state(e))) {
-          return rollBack(open, Reply.failed(describe(e)));
+          return rollBack(open, e);
         }
         isBroken = true;
         return Reply.unknown(describe(e));
       }
+    }
+
+    private Reply rollBack(Connection open, SQLException cause) {
+      Reply reply = rollBack(open, Reply.failed(describe(cause)));
+      return state(cause).startsWith(TRANSACTION_ROLLBACK) && !isBroken
+          ? reply.because(FailureReason.ABORTED)
+          : reply;
     }
 
     /// A connection that can't roll back is discarded, so that no later COMMIT includes its writes.
@@ -244,8 +254,7 @@ public final class SqlClient implements Client {
       return reply;
     }
 
-    /// Aborts the connection in the background, because even that may block. Some drivers commit on
-    /// `close`.
+    /// Aborts the connection in the background, because even that may block.
     void close() {
       Thread.ofPlatform()
           .daemon()
@@ -254,6 +263,7 @@ public final class SqlClient implements Client {
             abort();
             // A call that was connecting has a connection only now.
             thread.execute(this::abort);
+            thread.execute(this::release);
             thread.close();
             sessions.release();
           });
@@ -265,8 +275,21 @@ public final class SqlClient implements Client {
         if (open != null) {
           open.abort(Runnable::run);
         }
-      } catch (SQLException _) {
-        // The database rolls back when it notices that the connection is gone.
+      } catch (SQLException | RuntimeException _) {
+        // Not all drivers can abort.
+      }
+    }
+
+    /// Closes a connection that is still open. Some drivers would commit without the rollback.
+    private void release() {
+      Connection open = connection;
+      try {
+        if (open != null) {
+          open.rollback();
+          open.close();
+        }
+      } catch (SQLException | RuntimeException _) {
+        // The connection is gone, and the database rolls back when it notices that.
       }
     }
   }

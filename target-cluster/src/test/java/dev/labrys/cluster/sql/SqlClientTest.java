@@ -11,6 +11,7 @@ import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
+import dev.labrys.history.record.FailureReason;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
@@ -130,6 +131,36 @@ final class SqlClientTest {
 
       assertThat(calls).filteredOn("connect"::equals).hasSize(2);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"40P01, ABORTED", "25006, UNSPECIFIED"})
+  void onlyAConflictIsAnAbort(String state, FailureReason reason) {
+    behaviors.put(
+        "executeUpdate",
+        () -> {
+          throw new SQLException("no luck", state);
+        });
+    try (Client client = client()) {
+      assertThat(client.invoke(WRITE, LONG).reason()).isEqualTo(reason);
+    }
+  }
+
+  @Test
+  void connectionThatCannotBeAbortedIsRolledBackAndClosed() throws InterruptedException {
+    CountDownLatch closed = new CountDownLatch(1);
+    behaviors.put(
+        "abort",
+        () -> {
+          throw new UnsupportedOperationException();
+        });
+    try (Client client = client()) {
+      client.invoke(WRITE, LONG);
+      behaviors.put("close", closed::countDown);
+    }
+
+    closed.await();
+    assertThat(calls).endsWith("rollback", "close");
   }
 
   private SqlClient client() {
