@@ -6,6 +6,7 @@ import dev.labrys.checker.isolation.Finding;
 import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.isolation.ListLevels;
 import dev.labrys.checker.isolation.RegisterOrder;
+import dev.labrys.checker.isolation.Sessions;
 import dev.labrys.checker.isolation.Transactions;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
@@ -26,18 +27,24 @@ import java.util.Map;
 /// All methods throw an [AmbiguousWriteException] if a value was written to the same key twice.
 ///
 /// @param budget its timeout limits the one search, that of snapshot isolation for unread appends
-public record LevelChecker(Level required, SearchBudget budget) {
+public record LevelChecker(Level required, SearchBudget budget, Sessions sessions) {
+
+  /// Creates a checker for which each process is one session.
+  public LevelChecker(Level required, SearchBudget budget) {
+    this(required, budget, Sessions.PROCESSES);
+  }
 
   /// Decides every level of transactions for a history of the model `list-append`.
   public LevelVerdict checkLists(History history) {
-    Transactions transactions = new Transactions();
+    Transactions transactions = new Transactions(sessions);
     history.operations().stream()
         .sorted(Comparator.comparingInt(Operation::returnPosition))
         .forEach(transactions::add);
     return checkLists(transactions, history.annotations());
   }
 
-  /// Does the same for a history that is too large to be held as operations.
+  /// Does the same for a history that is too large to be held as operations. `transactions` has its
+  /// own sessions.
   public LevelVerdict checkLists(Transactions transactions, List<Event> annotations) {
     if (!Level.TRANSACTIONAL.contains(required)) {
       throw new IllegalArgumentException(required + " is no level of transactions");
@@ -61,7 +68,8 @@ public record LevelChecker(Level required, SearchBudget budget) {
     Level level = required.implies(Level.SEQUENTIAL) ? Level.SEQUENTIAL : Level.READ_COMMITTED;
     List<Omission> omissions = Omission.in(history.annotations());
     Map<Level, Finding> findings = inapplicable(List.of(level), omissions);
-    findings.computeIfAbsent(level, same -> RegisterOrder.decide(history.operations(), level));
+    findings.computeIfAbsent(
+        level, same -> RegisterOrder.decide(history.operations(), level, sessions));
     return new LevelVerdict(level, findings, omissions, history.size(), System.nanoTime() - start);
   }
 

@@ -118,9 +118,9 @@ record ModelWorkload(
     if (model().equals("list-append")) {
       return Optional.of(Check.atLevel(level)).filter(_ -> Level.TRANSACTIONAL.contains(level));
     }
-    return level.implies(Level.STRONG_SNAPSHOT_ISOLATION)
-        ? Optional.of(check)
-        : Optional.of(Check.atLevel(level)).filter(_ -> model().equals("register"));
+    return level.permitsStaleReads()
+        ? Optional.of(Check.atLevel(level)).filter(_ -> model().equals("register"))
+        : Optional.of(check);
   }
 
   /// Drains a queue, and reads a log to its end.

@@ -3,6 +3,7 @@ package dev.labrys.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunScript;
@@ -10,7 +11,9 @@ import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.ValueJson;
 import dev.labrys.history.record.Entry;
+import dev.labrys.workload.bank.Bank;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +45,22 @@ final class ChecksTest {
     perform("read", Value.nil(), ok("{}"));
     run.after(1).phase(Entry.Phase.FINAL_READS);
     perform("read", Value.nil(), ok("{\"a\":-%d,\"b\":%1$d}".formatted(balance)));
+
+    assertThat(findings("bank")).isEqualTo(isValid ? List.of() : List.of("wrong balance"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SNAPSHOT_ISOLATION, 3, true",
+    "SNAPSHOT_ISOLATION, 0, false",
+    "STRICT_SERIALIZABLE, 3, false"
+  })
+  void oneFinalBalanceMayBeStaleIfTheLevelPermitsThat(Level level, int other, boolean isValid) {
+    run = RunScript.checkedBy(Map.of("bank", new Bank().checkAt(level).orElseThrow()));
+    transfer(3, ok("true"));
+    run.after(1).phase(Entry.Phase.FINAL_READS);
+    perform("read", Value.nil(), ok("{}"));
+    perform("read", Value.nil(), ok("{\"a\":-%d,\"b\":%1$d}".formatted(other)));
 
     assertThat(findings("bank")).isEqualTo(isValid ? List.of() : List.of("wrong balance"));
   }

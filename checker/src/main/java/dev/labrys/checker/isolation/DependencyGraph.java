@@ -198,12 +198,12 @@ final class DependencyGraph {
   private void addSessions(Digraph.Edges edges) {
     LongIntMap latest = new LongIntMap();
     for (int transaction : members) {
-      int previous = latest.get(history.process(transaction));
+      int previous = latest.get(history.session(transaction));
       if (previous != LongIntMap.ABSENT) {
         edges.add(commit(previous), begin(transaction));
       }
       if (history.isAcknowledged(transaction)) {
-        latest.put(history.process(transaction), transaction);
+        latest.put(history.session(transaction), transaction);
       }
     }
   }

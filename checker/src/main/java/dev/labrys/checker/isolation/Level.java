@@ -100,6 +100,11 @@ public enum Level {
         && order.compareTo(other.order) >= 0;
   }
 
+  /// Returns whether a read may miss a write that was acknowledged before it began.
+  public boolean permitsStaleReads() {
+    return !implies(STRONG_SNAPSHOT_ISOLATION);
+  }
+
   public Order order() {
     return order;
   }

@@ -35,7 +35,7 @@ final class OrderVerifier {
   /// The length of each step's list when its transaction began.
   private final int[] snapshots;
 
-  /// The latest acknowledged transaction of the same process before each one.
+  /// The latest acknowledged transaction of the same session before each one.
   private final int[] predecessors;
 
   /// The first acknowledged transaction that has not committed.
@@ -57,9 +57,9 @@ final class OrderVerifier {
     predecessors = new int[history.size()];
     LongIntMap latest = new LongIntMap();
     for (int transaction = 0; transaction < history.size(); transaction++) {
-      predecessors[transaction] = latest.get(history.process(transaction));
+      predecessors[transaction] = latest.get(history.session(transaction));
       if (history.isAcknowledged(transaction)) {
-        latest.put(history.process(transaction), transaction);
+        latest.put(history.session(transaction), transaction);
       }
     }
   }

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 public final class RegisterOrder {
   private final List<Operation> operations;
   private final Level level;
+  private final Sessions sessions;
 
   /// The operations of each value that may have been written. The first value is the initial one,
   /// and each other begins with its write.
@@ -35,22 +36,23 @@ public final class RegisterOrder {
   /// Two operations of one process that order their values.
   private record Sequel(Operation first, Operation second) {}
 
-  private RegisterOrder(List<Operation> operations, Level level) {
+  private RegisterOrder(List<Operation> operations, Level level, Sessions sessions) {
     this.operations = operations;
     this.level = level;
+    this.sessions = sessions;
   }
 
   /// Decides a level for the operations of the model `register`.
   ///
   /// @param level [Level#SEQUENTIAL], or [Level#READ_COMMITTED] to ignore the order of processes
   /// @throws AmbiguousWriteException if a value was written to the same register twice
-  public static Finding decide(List<Operation> operations, Level level) {
+  public static Finding decide(List<Operation> operations, Level level, Sessions sessions) {
     List<Integer> certificate = new ArrayList<>();
     for (List<Operation> register :
         operations.stream()
             .collect(Collectors.groupingBy(Operation::key, LinkedHashMap::new, Collectors.toList()))
             .values()) {
-      Finding finding = new RegisterOrder(register, level).decide();
+      Finding finding = new RegisterOrder(register, level, sessions).decide();
       if (!(finding instanceof Finding.Holds holds)) {
         return finding;
       }
@@ -103,7 +105,7 @@ public final class RegisterOrder {
     return versions.get(version(read)).stream()
         .limit(1)
         .filter(write -> level == Level.SEQUENTIAL && isWrite(write))
-        .filter(write -> write.process() == read.process() && read.precedes(write))
+        .filter(write -> session(write) == session(read) && read.precedes(write))
         .map(write -> new Sequel(read, write))
         .map(sequel -> conflict(Anomaly.FUTURE_READ, level, sequel, describe(sequel)))
         .findFirst();
@@ -115,12 +117,12 @@ public final class RegisterOrder {
     Map<Integer, Operation> latest = new HashMap<>();
     for (Operation operation : operations) {
       if (operation.isOk() || (isWrite(operation) && operation.mayHaveHappened())) {
-        Operation previous = latest.get(operation.process());
+        Operation previous = latest.get(session(operation));
         if (previous != null && version(previous) != version(operation)) {
           sequels.add(new Sequel(previous, operation));
         }
         if (operation.isOk()) {
-          latest.put(operation.process(), operation);
+          latest.put(session(operation), operation);
         }
       }
     }
@@ -147,7 +149,7 @@ public final class RegisterOrder {
     }
     List<Operation> order =
         IntStream.of(sorted.nodes()).mapToObj(versions::get).flatMap(List::stream).toList();
-    verify(operations, order, level);
+    verify(order);
     return new Finding.Holds(
         order.stream().flatMap(each -> Stream.of(each.index(), each.index())).toList());
   }
@@ -155,12 +157,12 @@ public final class RegisterOrder {
   /// Executes the operations of one register in the given order.
   ///
   /// @throws IllegalStateException if that contradicts the history
-  static void verify(List<Operation> operations, List<Operation> order, Level level) {
+  private void verify(List<Operation> order) {
     Value state = Value.nil();
     Map<Integer, Integer> latestCalls = new HashMap<>();
     for (Operation operation : order) {
       state = isWrite(operation) ? operation.input() : state;
-      int latestCall = latestCalls.merge(operation.process(), operation.callPosition(), Math::max);
+      int latestCall = latestCalls.merge(session(operation), operation.callPosition(), Math::max);
       if (!operation.mayHaveHappened()
           || !value(operation).equals(state)
           || (level == Level.SEQUENTIAL
@@ -232,6 +234,10 @@ public final class RegisterOrder {
   private static String action(Operation operation) {
     return (isWrite(operation) ? "wrote " : "read ")
         + (value(operation).isNil() ? "the initial value" : value(operation).brief());
+  }
+
+  private int session(Operation operation) {
+    return sessions.of(operation.index(), operation.process());
   }
 
   private int version(Operation operation) {

@@ -56,6 +56,17 @@ public final class Transactions {
   /// The elements that are not their own code.
   private final ValueInterner otherElements = new ValueInterner(16);
 
+  private final Sessions sessions;
+
+  /// Creates an empty history in which each process is one session.
+  public Transactions() {
+    this(Sessions.PROCESSES);
+  }
+
+  public Transactions(Sessions sessions) {
+    this.sessions = sessions;
+  }
+
   /// Adds an operation of the model `list-append`, which must not have ended before the last one.
   ///
   /// @throws IllegalArgumentException if the model does not support it
@@ -204,6 +215,10 @@ public final class Transactions {
 
   int process(int transaction) {
     return processes.get(transaction);
+  }
+
+  int session(int transaction) {
+    return sessions.of(index(transaction), process(transaction));
   }
 
   /// Returns the position of its call in the history.

@@ -239,12 +239,13 @@ record Witnesses(Versions versions, IntFunction<Operation> operations, IntFuncti
     if (!history().isAcknowledged(from) || history().end(from) >= history().call(to)) {
       return Optional.empty();
     }
-    int process = history().process(from);
     return switch (order) {
       case ANY -> Optional.empty();
       case SESSION ->
-          Optional.of("process %d ran %s before %s".formatted(process, label(from), label(to)))
-              .filter(reason -> process == history().process(to))
+          Optional.of(
+                  "process %d ran %s before %s"
+                      .formatted(history().process(from), label(from), label(to)))
+              .filter(reason -> history().session(from) == history().session(to))
               .map(reason -> edge(from, to, Dependency.PROCESS, reason));
       case REAL_TIME ->
           Optional.of("%s returned before %s was called".formatted(label(from), label(to)))

@@ -14,6 +14,7 @@ import dev.labrys.workload.KeyPlan;
 import dev.labrys.workload.KeyedScript;
 import dev.labrys.workload.Workload;
 import dev.labrys.workload.WorkloadOptions;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,8 @@ import java.util.random.RandomGenerator;
 /// accounts begin at 0 and may be overdrawn, so it needs no setup and its total is always 0.
 ///
 /// A read during the run may be stale, as under snapshot isolation. The final reads must reflect
-/// every transfer that has succeeded, and none that has failed.
+/// every transfer that has succeeded, and none that has failed. If the system's level permits stale
+/// reads, it is enough that one of them does.
 public final class Bank implements Workload, KeyedScript {
   private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e");
   private static final int MAX_AMOUNT = 5;
@@ -52,12 +54,13 @@ public final class Bank implements Workload, KeyedScript {
 
   @Override
   public Check check() {
-    return review -> review.byKey().forEach(bank -> check(bank, review));
+    return checkAt(Level.STRICT_SERIALIZABLE).orElseThrow();
   }
 
   @Override
   public Optional<Check> checkAt(Level level) {
-    return Optional.of(check()).filter(_ -> level.implies(Level.SNAPSHOT_ISOLATION));
+    Check check = review -> review.byKey().forEach(bank -> check(bank, level, review));
+    return Optional.of(check).filter(_ -> level.implies(Level.SNAPSHOT_ISOLATION));
   }
 
   @Override
@@ -102,8 +105,9 @@ public final class Bank implements Workload, KeyedScript {
     return Value.of(store.compareAndSet(action.key(), stored, new Value.MapOf(updated)));
   }
 
-  private static void check(List<Operation> bank, Review review) {
+  private static void check(List<Operation> bank, Level level, Review review) {
     List<Operation> transfers = bank.stream().filter(Bank::mayHaveMoved).toList();
+    List<List<Clue>> finalReads = new ArrayList<>();
     for (Operation read : bank) {
       if (read.isOk() && read.function().equals("read")) {
         long total = ACCOUNTS.stream().mapToLong(each -> balance(read.output(), each)).sum();
@@ -115,9 +119,15 @@ public final class Bank implements Workload, KeyedScript {
                   "returned %s, whose total is %d instead of 0"
                       .formatted(read.output().brief(), total)));
         } else if (review.isFinal(read)) {
-          ACCOUNTS.forEach(account -> checkBalance(account, read, transfers, review));
+          finalReads.add(
+              ACCOUNTS.stream()
+                  .flatMap(account -> wrongBalance(account, read, transfers).stream())
+                  .toList());
         }
       }
+    }
+    if (!level.permitsStaleReads() || finalReads.stream().noneMatch(List::isEmpty)) {
+      finalReads.stream().flatMap(List::stream).forEach(clue -> review.report(BALANCE, clue));
     }
   }
 
@@ -127,8 +137,8 @@ public final class Bank implements Workload, KeyedScript {
         && !(operation.isOk() && operation.output().equals(Value.of(false)));
   }
 
-  private static void checkBalance(
-      String account, Operation read, List<Operation> transfers, Review review) {
+  private static Optional<Clue> wrongBalance(
+      String account, Operation read, List<Operation> transfers) {
     long min = 0;
     long max = 0;
     for (Operation transfer : transfers) {
@@ -137,17 +147,15 @@ public final class Bank implements Workload, KeyedScript {
       max += transfer.isOk() ? change : Math.max(0, change);
     }
     long balance = balance(read.output(), account);
-    if (balance < min || balance > max) {
-      review.report(
-          BALANCE,
-          new Clue(
-              read,
-              "found %d in account %s after all transfers, which add up to %s"
-                  .formatted(
-                      balance,
-                      account,
-                      min == max ? min : "between %d and %d".formatted(min, max))));
+    if (min <= balance && balance <= max) {
+      return Optional.empty();
     }
+    return Optional.of(
+        new Clue(
+            read,
+            "found %d in account %s after all transfers, which add up to %s"
+                .formatted(
+                    balance, account, min == max ? min : "between %d and %d".formatted(min, max))));
   }
 
   /// Returns the balance of an account, which a reply may omit if it is 0.

@@ -1,5 +1,6 @@
 package dev.labrys.harness.experiment.audit;
 
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.run.audit.Replicas;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Capability;
@@ -133,6 +134,9 @@ public final class Audit {
   }
 
   public void perform() throws InterruptedException {
+    if (experiment.workload().level().filter(Level::permitsStaleReads).isPresent()) {
+      awaitVisibility();
+    }
     recorder.record(new Entry.PhaseStarted(Entry.Phase.FINAL_READS));
     ReadBack all =
         new ReadBack(load.clients().finalReads().toList(), retryBudget(1))
@@ -147,6 +151,14 @@ public final class Audit {
       if (!isOver()) {
         recorder.record(new Entry.AuditEnded());
       }
+    }
+  }
+
+  /// Lets a recovery bound pass, so that a write that is not yet visible is not taken for lost.
+  private void awaitVisibility() throws InterruptedException {
+    RetryBudget budget = retryBudget(1);
+    while (budget.awaitRetry()) {
+      // The budget is extended if the host stalls.
     }
   }
 

@@ -3,7 +3,9 @@ package dev.labrys.checker.run.consistency;
 import dev.labrys.checker.Checker;
 import dev.labrys.checker.LevelChecker;
 import dev.labrys.checker.LevelVerdict;
+import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Verdict;
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.isolation.Witness;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.CheckedHistory;
@@ -57,7 +59,9 @@ public final class Consistency {
 
   /// Checks those operations for a level. A lost write is a violation even if the level allows it,
   /// as serializability does by ordering that write after all reads.
-  public static List<CheckResult> check(RunRecord record, String model, LevelChecker checker) {
+  public static List<CheckResult> check(
+      RunRecord record, String model, Level level, SearchBudget budget) {
+    LevelChecker checker = new LevelChecker(level, budget, new ClientSessions(record));
     History part = record.history().of(model);
     LevelVerdict verdict =
         model.equals("register") ? checker.checkRegisters(part) : checker.checkLists(part);

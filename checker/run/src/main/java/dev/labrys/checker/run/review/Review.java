@@ -1,7 +1,6 @@
 package dev.labrys.checker.run.review;
 
 import dev.labrys.checker.Checkers;
-import dev.labrys.checker.LevelChecker;
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.isolation.Level;
@@ -217,7 +216,7 @@ public final class Review {
   }
 
   void requireLevel(Level level) {
-    searches.addAll(Consistency.check(record, model, new LevelChecker(level, budget)));
+    searches.addAll(Consistency.check(record, model, level, budget));
   }
 
   /// Returns whether the check has objected to the history.

@@ -7,12 +7,18 @@ import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunScript;
+import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FailureReason;
+import dev.labrys.history.record.RunHistory;
 import dev.labrys.history.record.Setup;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class LevelsOfRunsTest {
@@ -44,6 +50,38 @@ final class LevelsOfRunsTest {
     assertThat(kinds(run)).hasSize(level == Level.STRICT_SERIALIZABLE ? 1 : 0);
   }
 
+  /// A process reads both elements through n1, perhaps fails once, and then reads only the first.
+  @ParameterizedTest
+  @CsvSource({
+    "n1, , n1, true",
+    "n1, , n2, false",
+    "n1, ABORTED, n1, true",
+    "n1, UNSPECIFIED, n1, false",
+    "'', UNSPECIFIED, '', true"
+  })
+  void sessionLastsAsLongAsItsConnection(
+      String first, @Nullable FailureReason failure, String second, boolean isViolation) {
+    RunScript run = appends(Level.STRONG_SESSION_SERIALIZABLE);
+    read(run, first, FailureReason.UNSPECIFIED, ok(Value.of(1), Value.of(2)));
+    if (failure != null) {
+      read(run, first, failure, Outcome.failed());
+    }
+    read(run, second, FailureReason.UNSPECIFIED, ok(Value.of(1)));
+
+    assertThat(kinds(run)).hasSize(isViolation ? 1 : 0);
+  }
+
+  @Test
+  void finalReadsBelongToNoSession() {
+    RunScript run = appends(Level.STRONG_SESSION_SERIALIZABLE);
+    read(run, Value.of(1), Value.of(2));
+    run.after(1).phase(Entry.Phase.FINAL_READS);
+    read(run, Value.of(1));
+    read(run, Value.of(1), Value.of(2));
+
+    assertThat(kinds(run)).isEmpty();
+  }
+
   /// Returns a run in which 1 and then 2 have been appended to a list.
   private static RunScript appends(Level level) {
     RunScript run =
@@ -68,8 +106,18 @@ final class LevelsOfRunsTest {
   }
 
   private static void read(RunScript run, Value... elements) {
+    read(run, "", FailureReason.UNSPECIFIED, ok(elements));
+  }
+
+  private static void read(RunScript run, String node, FailureReason reason, Outcome outcome) {
+    Map<Value, Value> extras =
+        Map.of(RunHistory.NODE, Value.of(node), RunHistory.REASON, Value.of(reason.name()));
     run.after(1).clients().invoke(9, "txn", Value.nil(), step("r", Value.nil()));
-    run.after(1).clients().ok(9, step("r", Value.sequence(elements)));
+    run.after(1).clients().complete(9, outcome, new Value.MapOf(extras));
+  }
+
+  private static Outcome ok(Value... elements) {
+    return Outcome.ok(step("r", Value.sequence(elements)));
   }
 
   private static Value step(String function, Value argument) {
