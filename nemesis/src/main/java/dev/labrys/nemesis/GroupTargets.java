@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -30,8 +31,8 @@ final class GroupTargets {
   private final Topology topology;
   private final TargetResolver targets;
 
-  /// The nodes that have reported each group. One that is down now is still a member.
-  private final Map<String, Set<String>> members = new ConcurrentHashMap<>();
+  /// The groups in each node's last answer. A node that is down now is still a member of them.
+  private final Map<String, Set<String>> reported = new ConcurrentHashMap<>();
 
   private volatile Map<String, NodeId> leaders = Map.of();
 
@@ -41,8 +42,13 @@ final class GroupTargets {
     this.targets = targets;
   }
 
-  /// Returns whether resolving `fault` depends on a [#refresh].
-  boolean concerns(Fault fault) {
+  /// Returns whether resolving `fault`, or [#requireQuorums] for it, depends on a [#refresh].
+  boolean needsRefresh(Fault fault) {
+    return concerns(fault)
+        || (topology.reportsGroups() && cluster.constraints().minUntouched() > 0);
+  }
+
+  private boolean concerns(Fault fault) {
     return !topology.isSingleGroup()
         && fault.links().isEmpty()
         && fault
@@ -56,15 +62,17 @@ final class GroupTargets {
     Map<String, NodeId> found = new HashMap<>();
     Map<String, Long> terms = new HashMap<>();
     for (NodeId node : topology.reportsGroups() ? cluster.nodes() : List.<NodeId>of()) {
-      Map<String, NodeStatus> statuses =
-          cluster.groups(node, Program.STATUS_TIMEOUT).orElseGet(TreeMap::new);
-      statuses.forEach((group, status) -> {
-        members.computeIfAbsent(group, _ -> ConcurrentHashMap.newKeySet()).add(node.name());
-        if (status.isLeader() && status.term() > terms.getOrDefault(group, Long.MIN_VALUE)) {
-          terms.put(group, status.term());
-          found.put(group, node);
-        }
-      });
+      Optional<SortedMap<String, NodeStatus>> statuses =
+          cluster.groups(node, Program.STATUS_TIMEOUT);
+      statuses.ifPresent(answer -> reported.put(node.name(), answer.keySet()));
+      statuses
+          .orElseGet(TreeMap::new)
+          .forEach((group, status) -> {
+            if (status.isLeader() && status.term() > terms.getOrDefault(group, Long.MIN_VALUE)) {
+              terms.put(group, status.term());
+              found.put(group, node);
+            }
+          });
     }
     leaders = found;
   }
@@ -86,7 +94,27 @@ final class GroupTargets {
   }
 
   private List<Topology.Group> all() {
+    Map<String, List<String>> members = new HashMap<>();
+    reported.forEach((node, groups) ->
+        groups.forEach(group -> members.computeIfAbsent(group, _ -> new ArrayList<>()).add(node)));
     return topology.groups(members);
+  }
+
+  private boolean isReported(Topology.Group group) {
+    return reported.values().stream().anyMatch(groups -> groups.contains(group.name()));
+  }
+
+  /// Returns whether `node` answers, and each of its groups has a leader. This method blocks, and
+  /// is thread-safe.
+  boolean hasLeadersFor(NodeId node) {
+    if (!topology.reportsGroups(node.name())) {
+      return true;
+    }
+    refresh();
+    return cluster
+        .groups(node, Program.STATUS_TIMEOUT)
+        .filter(own -> !own.isEmpty() && leaders.keySet().containsAll(own.keySet()))
+        .isPresent();
   }
 
   private static List<NodeId> nodesOf(Topology.Group group) {
@@ -155,7 +183,7 @@ final class GroupTargets {
     List<NodeId> nodes = nodesOf(group);
     // As for a system without statuses, a random node stands in for a leader that is not reported.
     Optional<NodeId> leader =
-        members.containsKey(group.name())
+        isReported(group)
             ? Optional.ofNullable(leaders.get(group.name()))
             : Optional.of(targets.anyOf(nodes));
     if (isLeaderless(group) && TargetResolver.needsLeader(role)) {
@@ -167,6 +195,6 @@ final class GroupTargets {
   }
 
   private boolean isLeaderless(Topology.Group group) {
-    return members.containsKey(group.name()) && !leaders.containsKey(group.name());
+    return isReported(group) && !leaders.containsKey(group.name());
   }
 }

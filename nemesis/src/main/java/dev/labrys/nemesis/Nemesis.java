@@ -122,7 +122,7 @@ public final class Nemesis {
     this.commands = new CommandFaults(this, cluster, timeline, reconciler);
     this.clock = new PlanClock(timeline);
     this.durations = new FaultDurations(timeline, clock);
-    this.rollouts = new Rollouts(this, cluster, timeline);
+    this.rollouts = new Rollouts(this, cluster, groups, timeline);
   }
 
   /// Plays `plan`. A nemesis plays only one plan.
@@ -244,7 +244,7 @@ public final class Nemesis {
             .toList();
     if (!unsupported.isEmpty()) {
       report(entry, FaultPhase.MISSED, fault, String.join("; ", unsupported));
-    } else if (fault.needsLeader() || groups.concerns(fault)) {
+    } else if (fault.needsLeader() || groups.needsRefresh(fault)) {
       // No other node can stand in for the leader in a transfer.
       boolean asksLeader = fault.needs().contains(Capability.TRANSFER_LEADERSHIP);
       AtomicReference<Optional<NodeId>> leader = new AtomicReference<>(Optional.empty());

@@ -35,6 +35,7 @@ final class Rollouts {
 
   private final Nemesis nemesis;
   private final Cluster cluster;
+  private final GroupTargets groups;
   private final Timeline timeline;
 
   /// The requests that have not ended. The first is in progress.
@@ -62,9 +63,10 @@ final class Rollouts {
     }
   }
 
-  Rollouts(Nemesis nemesis, Cluster cluster, Timeline timeline) {
+  Rollouts(Nemesis nemesis, Cluster cluster, GroupTargets groups, Timeline timeline) {
     this.nemesis = nemesis;
     this.cluster = cluster;
+    this.groups = groups;
     this.timeline = timeline;
     this.common = Runbook.of(cluster).initial();
   }
@@ -187,7 +189,8 @@ final class Rollouts {
                     && (hasStatus
                         ? cluster.status(node).isPresent() && cluster.leader().isPresent()
                         : !cluster.servingNodes().contains(node)
-                            || cluster.as(Cluster.Operated.class).access(node).acceptsClients())),
+                            || cluster.as(Cluster.Operated.class).access(node).acceptsClients())
+                    && groups.hasLeadersFor(node)),
         _ -> {
           if (hasRejoined.get() || obstacle.isPresent() || timeline.nowNanos() >= deadlineNanos) {
             next.run();

@@ -32,7 +32,7 @@ final class GroupTargetsTest {
   private static final List<String> BROKERS = List.of("b1", "b2", "b3", "b4", "b5");
   private static final List<String> CONTROLLERS = List.of("c1", "c2", "c3");
 
-  private final Cluster cluster = new TwoRoles();
+  private final TwoRoles cluster = new TwoRoles();
   private final TargetResolver resolver =
       new TargetResolver(cluster.nodes(), new SplittableRandom(1));
   private final GroupTargets groups = new GroupTargets(cluster, resolver);
@@ -86,11 +86,45 @@ final class GroupTargetsTest {
         .hasMessageStartingWith("quorum would lose its quorum");
   }
 
+  @Test
+  void existingClusterIsAskedForItsGroupsEvenIfAFaultNamesItsNodes() {
+    assertThat(groups.needsRefresh(kill("b1"))).isTrue();
+  }
+
+  @Test
+  void nodeThatNoLongerReportsAGroupIsNoMember() throws MissedException {
+    groups.refresh();
+    cluster.empty.add("c1");
+    groups.refresh();
+
+    assertThat(groups.narrow(kill("all@quorum"), false)).isEqualTo(kill("c2+c3"));
+  }
+
+  @Test
+  void nodeHasRejoinedOnceItsGroupsHaveLeaders() {
+    assertThat(groups.hasLeadersFor(new NodeId("c1"))).isTrue();
+
+    cluster.empty.add("c2");
+
+    assertThat(cluster.nodes())
+        .filteredOn(groups::hasLeadersFor)
+        .map(NodeId::name)
+        .isEqualTo(BROKERS);
+  }
+
   private static Fault kill(String target) {
     return Fault.parse("kill:target=" + target);
   }
 
   private static final class TwoRoles implements Cluster {
+    /// The nodes that report no group.
+    final Set<String> empty = new TreeSet<>();
+
+    @Override
+    public Constraints constraints() {
+      return new Constraints(5, true, Duration.ZERO, Duration.ZERO);
+    }
+
     @Override
     public List<NodeId> nodes() {
       return Stream.concat(CONTROLLERS.stream(), BROKERS.stream()).map(NodeId::new).toList();
@@ -100,8 +134,8 @@ final class GroupTargetsTest {
     public Topology topology() {
       return new Topology(
           List.of(
-              new Topology.Role("controller", CONTROLLERS, false),
-              new Topology.Role("broker", BROKERS, true)),
+              new Topology.Role("controller", CONTROLLERS, false, true),
+              new Topology.Role("broker", BROKERS, true, true)),
           List.of(new Topology.Rule("shard", 4, false, List.of())),
           true);
     }
@@ -109,6 +143,9 @@ final class GroupTargetsTest {
     @Override
     public Optional<SortedMap<String, NodeStatus>> groups(NodeId node, Duration timeout) {
       String name = node.name();
+      if (empty.contains(name)) {
+        return Optional.of(new TreeMap<>());
+      }
       return Optional.of(
           new TreeMap<>(
               CONTROLLERS.contains(name)

@@ -24,6 +24,7 @@ import dev.labrys.history.record.Groups;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.RunFiles;
 import dev.labrys.history.record.RunRecorder;
+import dev.labrys.history.record.Topology;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -31,12 +32,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A run on a real cluster, in real time.
@@ -309,6 +312,7 @@ final class RealRun {
       started.recordLoggedCrashes(recorder);
       started.recordMilestones(experiment.cluster().tested().logPatterns(), recorder);
       remarkOnMissingStatuses(recorder);
+      remarkOnMissingGroups(recorder);
       started.trimmedLogs().forEach(remark -> recorder.record(new Entry.Remark(remark)));
       if (started.program() instanceof Program.Diagnostics diagnostics) {
         diagnostics
@@ -360,23 +364,39 @@ final class RealRun {
       recorder.record(
           new Entry.ReportsDeclared("status", silent.size() < experiment.cluster().nodes()));
     }
-    Groups groups = recorder.events().groups();
-    if (groups.topology().reportsGroups()
-        && recorder.events().setup().nodes().stream().noneMatch(groups::hasReported)) {
-      String problem =
-          "no node has reported a group: check 'group-status' or 'leader' in the system file";
-      // The clients of an existing cluster may lack the permission to ask, and can't read its logs.
-      recorder.record(
-          experiment.cluster().running().isEmpty()
-              ? new Entry.Malfunction(problem)
-              : new Entry.Remark(problem));
-    }
     if (!silent.isEmpty() && experiment.cluster().tested().reportsStatus()) {
       recorder.record(
           new Entry.Remark(
               "no status checks were made for %s, which never answered 'status'"
                   .formatted(silent)));
     }
+  }
+
+  private void remarkOnMissingGroups(RunRecorder recorder) {
+    Groups groups = recorder.events().groups();
+    Topology topology = groups.topology();
+    recorder.events().setup().nodes().stream()
+        .filter(topology::reportsGroups)
+        .collect(Collectors.groupingBy(topology::roleOf, LinkedHashMap::new, Collectors.toList()))
+        .forEach((role, nodes) -> {
+          List<String> silent = nodes.stream().filter(node -> !groups.hasReported(node)).toList();
+          if (silent.equals(nodes)) {
+            String problem =
+                "no %s has reported a group: check 'group-status' or 'leader' in the system file"
+                    .formatted(role.map(each -> "node of the role " + each.name()).orElse("node"));
+            // The clients of an existing cluster may lack the permission to ask, and can't read its
+            // logs.
+            recorder.record(
+                experiment.cluster().running().isEmpty()
+                    ? new Entry.Malfunction(problem)
+                    : new Entry.Remark(problem));
+          } else if (!silent.isEmpty()) {
+            recorder.record(
+                new Entry.Remark(
+                    "the checks of groups do not cover %s, which never reported one"
+                        .formatted(silent)));
+          }
+        });
   }
 
   private void drive(Run.Phases phases, FaultPlan plan, Connector connector, StartedCluster started)

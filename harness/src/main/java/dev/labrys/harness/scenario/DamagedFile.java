@@ -44,7 +44,9 @@ final class DamagedFile {
   private static Experiment draw(RunBuilder run) {
     Draw draw = run.draw();
     DrawnCluster cluster = run.cluster();
-    Target minority = Target.of(run.steps().shuffledNodes().subList(0, (cluster.nodes() - 1) / 2));
+    // Any two nodes may be most of one group.
+    int size = cluster.plan().topology().isSingleGroup() ? (cluster.nodes() - 1) / 2 : 1;
+    Target minority = Target.of(run.steps().shuffledNodes().subList(0, size));
     boolean truncates = cluster.tolerances().contains(Tolerance.TRUNCATED_FILES) && draw.chance(35);
     Fault damage =
         CORRUPT

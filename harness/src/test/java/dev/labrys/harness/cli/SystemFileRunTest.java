@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// `labrys run` with a system that a file describes.
 @Tag("night-clusters")
@@ -184,6 +186,56 @@ final class SystemFileRunTest {
         .as(result.err())
         .contains("\nINVALID  ")
         .containsPattern("the state machines of n. and n. differ after entry 7");
+  }
+
+  @Test
+  void writeThatIsNotYetVisibleIsNotLost() throws IOException {
+    replace(FILE, "status: false", "level: serializable");
+    replace("mystore/node.py", "values = {}\n", "import time\nvalues = {}\nreplaced = []\n");
+    replace(
+        "mystore/node.py",
+        "    if request == \"get\":\n",
+        """
+            if request == "put":
+                replaced.append((time.monotonic(), key, values.get(key, "-")))
+            if request == "get":
+                for when, other, old in replaced:
+                    if other == key and when > time.monotonic() - 2:
+                        return "ok " + old
+        """);
+
+    CommandLineResult result = run();
+
+    assertThat(result.out()).as(result.err()).startsWith("VALID");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "n2, INCONCLUSIVE, no node of the role store has reported a group",
+    "n1, VALID, 'do not cover [n3], which never reported one'"
+  })
+  void nodesThatReportNoGroupAreNamed(String reporter, String verdict, String text)
+      throws IOException {
+    replace(
+        FILE,
+        "status: false",
+        "group-status: true\nroles: {store: {nodes: [n1, n3]}, placer: {nodes: [n2]}}");
+    replace(
+        "mystore/node.py",
+        "    if node != \"n1\":\n",
+        """
+            if request == "groups":
+                return f"ok of-{node} leader 1" if node in ("n2", "%s") else "fail busy"
+            if node != "n1":
+        """
+            .formatted(reporter));
+
+    CommandLineResult result =
+        CommandLineResult.in(folder, "run", FILE, "-f", "none", "-w", "register", "-t", "3s");
+
+    assertThat(result.out().replaceAll("\\s+", " "))
+        .as(result.err())
+        .contains(verdict + " register on", text);
   }
 
   @Test

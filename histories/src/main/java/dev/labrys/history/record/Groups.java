@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -77,6 +78,24 @@ public final class Groups {
   /// Returns whether a node has ever reported a group.
   public synchronized boolean hasReported(String node) {
     return !groupsOf(node).isEmpty();
+  }
+
+  /// Returns the nodes that had a replica of a group, according to their last answers before
+  /// `nanos`. A node that was down then is still a member.
+  public synchronized Set<String> membersAt(String group, long nanos) {
+    Set<String> current = new TreeSet<>(members.getOrDefault(group, Set.of()));
+    current.removeIf(node ->
+        Objects.requireNonNull(reports.get(node))
+            .headMap(nanos, true)
+            .descendingMap()
+            .values()
+            .stream()
+            .map(Entry.GroupsReported::statuses)
+            .filter(Optional::isPresent)
+            .findFirst()
+            .filter(statuses -> statuses.orElseThrow().containsKey(group))
+            .isEmpty());
+    return current;
   }
 
   /// Returns whether a node answered the last request for its groups.

@@ -23,7 +23,8 @@ public record Topology(List<Role> roles, List<Rule> rules, boolean reportsGroups
   public static final Topology NONE = new Topology(List.of(), List.of(), false);
 
   /// A kind of node.
-  public record Role(String name, List<String> nodes, boolean servesClients) {}
+  public record Role(
+      String name, List<String> nodes, boolean servesClients, boolean reportsGroups) {}
 
   /// What a group, or each group of a family, needs to be available.
   ///
@@ -83,6 +84,11 @@ public record Topology(List<Role> roles, List<Rule> rules, boolean reportsGroups
 
   public boolean servesClients(String node) {
     return roleOf(node).map(Role::servesClients).orElse(true);
+  }
+
+  /// Returns whether `node` is expected to report its groups.
+  public boolean reportsGroups(String node) {
+    return roleOf(node).map(Role::reportsGroups).orElse(reportsGroups);
   }
 
   /// Returns the reported groups by name. The nodes of a role that reports none form a further

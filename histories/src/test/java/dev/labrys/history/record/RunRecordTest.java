@@ -97,7 +97,7 @@ final class RunRecordTest {
           new Entry.Polled("n2", NodeState.PAUSED, Optional.empty()),
           new Entry.TopologyDeclared(
               new Topology(
-                  List.of(new Topology.Role("broker", List.of("n1"), true)),
+                  List.of(new Topology.Role("broker", List.of("n1"), true, true)),
                   List.of(new Topology.Rule("shard", Topology.Rule.ALL, true, List.of("quorum"))),
                   true)),
           new Entry.GroupsReported(

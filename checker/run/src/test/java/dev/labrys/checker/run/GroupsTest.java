@@ -38,6 +38,7 @@ final class GroupsTest {
   private final Map<String, Long> terms =
       new HashMap<>(Map.of("quorum", 7L, "shard.1", 1L, "shard.2", 1L));
   private final Set<String> down = new HashSet<>();
+  private final Set<String> withoutShard1 = new HashSet<>();
   private final Map<String, Long> kills = new HashMap<>();
   private boolean isServing = true;
 
@@ -90,6 +91,44 @@ final class GroupsTest {
     start();
     terms.remove("shard.2");
     until(12);
+
+    assertThat(liveness().status()).isEqualTo(Status.VALID);
+  }
+
+  @Test
+  void leaderThatDropsItsReplicaNeedsASuccessor() {
+    start();
+    withoutShard1.add("b1");
+    until(12);
+
+    assertThat(liveness().reason()).contains("no leader was seen in group shard.1");
+  }
+
+  @Test
+  void groupMayBeDeletedOneReplicaAtATime() {
+    start();
+    withoutShard1.add("b1");
+    until(2);
+    withoutShard1.addAll(BROKERS);
+    until(12);
+
+    assertThat(liveness().status()).isEqualTo(Status.VALID);
+  }
+
+  @Test
+  void formerMemberDoesNotCountTowardAQuorum() {
+    start();
+    withoutShard1.add("b2");
+    until(2);
+    outageWithout("b3");
+
+    assertThat(liveness().status()).isEqualTo(Status.VALID);
+  }
+
+  @Test
+  void misspelledRuleIsNotReplacedByAMajority() {
+    start(new Topology.Rule("shrad", Topology.Rule.ALL, false, List.of()));
+    outageWithout("b3");
 
     assertThat(liveness().status()).isEqualTo(Status.VALID);
   }
@@ -188,8 +227,8 @@ final class GroupsTest {
         new Entry.TopologyDeclared(
             new Topology(
                 List.of(
-                    new Topology.Role("controller", CONTROLLERS, false),
-                    new Topology.Role("broker", BROKERS, true)),
+                    new Topology.Role("controller", CONTROLLERS, false, true),
+                    new Topology.Role("broker", BROKERS, true, true)),
                 List.of(rules),
                 true)));
     until(1);
@@ -247,6 +286,9 @@ final class GroupsTest {
         statuses.put(group, new NodeStatus(node.equals(leaders.get(group)), term, -1));
       }
     });
+    if (withoutShard1.contains(node)) {
+      statuses.remove("shard.1");
+    }
     boolean isDown = down.contains(node);
     run.record(new Entry.GroupsReported(node, Optional.of(statuses).filter(_ -> !isDown)));
     run.record(

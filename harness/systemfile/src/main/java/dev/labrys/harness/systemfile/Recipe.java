@@ -171,16 +171,7 @@ record Recipe(
         .orElse(new Readiness.Port(servesClients(node) ? Program.CLIENT_PORT : Program.PEER_PORT));
   }
 
-  /// Returns the topology of a cluster with these nodes. The status of a node with a role is that
-  /// of a group with the role's name.
   Topology topology(List<NodeId> nodes) {
-    return roles.topology(
-        nodes,
-        variants().stream()
-            .map(Recipe::server)
-            .anyMatch(each ->
-                each.answersGroups()
-                    || each.logsGroups()
-                    || (each.reportsStatus() && !roles.all().isEmpty())));
+    return roles.topology(nodes, this);
   }
 }

@@ -192,17 +192,28 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
   }
 
   /// Returns the topology of a cluster with these nodes, which need not have all roles.
-  Topology topology(List<NodeId> nodes, boolean reportsGroups) {
+  ///
+  /// @param file the recipe of the whole system
+  Topology topology(List<NodeId> nodes, Recipe file) {
     return new Topology(
         all.stream()
             .map(role ->
                 new Topology.Role(
                     role.name(),
                     select(role.name(), nodes).stream().map(NodeId::name).toList(),
-                    role.servesClients()))
+                    role.servesClients(),
+                    reportsGroups(role.recipe())))
             .filter(role -> !role.nodes().isEmpty())
             .toList(),
         rules,
-        reportsGroups);
+        file.variants().stream().anyMatch(this::reportsGroups));
+  }
+
+  /// The status of a node with a role is that of a group with the role's name.
+  private boolean reportsGroups(Recipe recipe) {
+    ServerFields server = recipe.server();
+    return server.answersGroups()
+        || server.logsGroups()
+        || (server.reportsStatus() && !all.isEmpty());
   }
 }

@@ -87,8 +87,8 @@ final class RolesTest {
   void otherNodesGetTheRoleInTheirName() throws IOException {
     assertThat(system(STORE).topology(nodes("db-placer-0", "west", "shard9")).roles())
         .containsExactly(
-            new Topology.Role("placer", List.of("db-placer-0"), false),
-            new Topology.Role("shard", List.of("west", "shard9"), true));
+            new Topology.Role("placer", List.of("db-placer-0"), false, false),
+            new Topology.Role("shard", List.of("west", "shard9"), true, false));
     assertThatThrownBy(() -> system(STORE).topology(nodes("n1")))
         .hasMessageStartingWith("the node n1 has no role");
   }
@@ -105,8 +105,8 @@ final class RolesTest {
 
     assertThat(system.topology(system.fixedNodes().orElseThrow()).roles())
         .containsExactly(
-            new Topology.Role("controller", List.of("controller-a"), false),
-            new Topology.Role("broker", List.of("k1"), true));
+            new Topology.Role("controller", List.of("controller-a"), false, true),
+            new Topology.Role("broker", List.of("k1"), true, true));
   }
 
   @ParameterizedTest

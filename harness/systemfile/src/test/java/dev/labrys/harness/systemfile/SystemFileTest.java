@@ -13,6 +13,7 @@ import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.keyvalue.line.LineStatus;
@@ -108,6 +109,15 @@ final class SystemFileTest {
     SystemUnderTest system = system(text);
     assertThatThrownBy(() -> system.resolve(Settings.of("reads=password=x")))
         .hasMessageContaining("password-env");
+  }
+
+  @Test
+  void databaseTakesAPasswordButNoCertificatesFromAClusterFile() throws IOException {
+    String text = STORE + "level: serializable\nsql: {driver: db.jar, url: 'jdbc:db://{node}'}\n";
+
+    assertThat(system(text).supportedCredentials()).containsExactly(Credentials.Kind.PASSWORD);
+    assertThatThrownBy(() -> system(text + "credentials: [tls]\n"))
+        .hasMessageContaining("only its 'url' configures TLS");
   }
 
   @Test

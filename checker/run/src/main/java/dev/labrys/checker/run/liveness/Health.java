@@ -65,6 +65,10 @@ public final class Health {
   private final Set<String> withoutClients = new HashSet<>();
   private final long quietNanos;
   private final List<Topology.Group> groups;
+
+  /// With a rule that does not fit the groups, it is not known which nodes they can spare.
+  private final boolean areQuorumsKnown;
+
   private boolean awaitsPolls;
 
   private enum State {
@@ -88,6 +92,7 @@ public final class Health {
     this.events = events;
     this.setup = events.setup();
     groups = new ArrayList<>(events.groups().all());
+    areQuorumsKnown = events.groups().topology().mismatches(groups).isEmpty();
     if (groups.isEmpty() || setup.nodes().stream().anyMatch(events::hasReportedStatus)) {
       groups.add(events.groups().topology().group(Groups.MAIN, setup.nodes()));
     }
@@ -393,15 +398,21 @@ public final class Health {
     }
 
     /// Returns whether `part` has enough members of `group`. This assumes the worst configuration:
-    /// a doubtful vote counts only if it is outside that part.
+    /// a doubtful vote counts only if it is outside that part. So does that of a node that has a
+    /// replica of the group only at other times.
     private boolean hasQuorum(Topology.Group group, Set<String> part) {
+      if (!areQuorumsKnown) {
+        return part.containsAll(setup.nodes());
+      }
       if (part.containsAll(group.members())) {
         return true;
       }
+      Set<String> current = events.groups().membersAt(group.name(), fromNanos);
       long votes =
-          group.members().stream()
-              .filter(node -> part.contains(node) && !is(State.MAYBE_NO_VOTE, node))
-              .count();
+          (current.isEmpty() ? group.members() : current)
+              .stream()
+                  .filter(node -> part.contains(node) && !is(State.MAYBE_NO_VOTE, node))
+                  .count();
       long missingVotes =
           group.members().stream()
               .filter(node -> !part.contains(node) && !is(State.NO_VOTE, node))

@@ -233,8 +233,11 @@ final class Ledger {
       return;
     }
     switch (timed.entry()) {
-      case Entry.Polled poll ->
-          events.groups().split(nanos, poll).forEach((name, own) -> onPoll(nanos, name, own));
+      case Entry.Polled poll -> {
+        // This includes the groups that the node no longer reports.
+        groups.values().forEach(group -> group.claimants.remove(poll.node()));
+        events.groups().split(nanos, poll).forEach((name, own) -> onPoll(nanos, name, own));
+      }
       case Entry.RoleChanged role when role.isLeader() && window.core().contains(role.node()) ->
           group(Groups.MAIN).onLeader(nanos, role.term());
       case Entry.AdminRequest request
@@ -338,7 +341,6 @@ final class Ledger {
     /// cluster has one, but they may never concern a particular group.
     void onClaim(long nanos, Entry.Polled poll) {
       Obligation leader = new Obligation(Kind.LEADER, "", name);
-      claimants.remove(poll.node());
       if (poll.status().filter(NodeStatus::isLeader).isPresent()) {
         claimants.add(poll.node());
         succeed(leader, nanos, nanos);

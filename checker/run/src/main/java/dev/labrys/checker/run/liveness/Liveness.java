@@ -109,10 +109,7 @@ public final class Liveness {
   private List<CheckResult> check() {
     List<Window> windows = health.judgedWindows();
     windows.forEach(this::judge);
-    List<Topology.Group> groups = events.groups().all();
-    // With a wrong rule, it is not known what a group depends on.
-    boolean areRulesUsable = events.groups().topology().mismatches(groups).isEmpty();
-    for (Topology.Group group : areRulesUsable ? groups : List.<Topology.Group>of()) {
+    for (Topology.Group group : events.groups().all()) {
       health.judgedWindowsOf(group).stream()
           .filter(window -> !windows.contains(window))
           .forEach(window -> judge(new Ledger(events, window, group.name())));
