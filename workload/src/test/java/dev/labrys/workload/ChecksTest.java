@@ -66,6 +66,18 @@ final class ChecksTest {
   }
 
   @Test
+  void staleBalanceIncludesNoFailedTransfer() {
+    Level level = Level.SNAPSHOT_ISOLATION;
+    run = RunScript.checkedBy(Map.of("bank", new Bank().checkAt(level).orElseThrow()));
+    transfer(3, Outcome.failed());
+    run.after(1).phase(Entry.Phase.FINAL_READS);
+    perform("read", Value.nil(), ok("{}"));
+    perform("read", Value.nil(), ok("{\"a\":-3,\"b\":3}"));
+
+    assertThat(findings("bank")).containsExactly("wrong balance");
+  }
+
+  @Test
   void idsMayComeInAnyOrderButOnlyOnce() {
     begin("unique-ids");
     Stream.of("2", "false", "1", "false").forEach(id -> perform("generate", Value.nil(), ok(id)));

@@ -375,12 +375,14 @@ final class RealRun {
   private void remarkOnMissingGroups(RunRecorder recorder) {
     Groups groups = recorder.events().groups();
     Topology topology = groups.topology();
-    recorder.events().setup().nodes().stream()
+    List<String> all = recorder.events().setup().nodes();
+    all.stream()
         .filter(topology::reportsGroups)
         .collect(Collectors.groupingBy(topology::roleOf, LinkedHashMap::new, Collectors.toList()))
         .forEach((role, nodes) -> {
           List<String> silent = nodes.stream().filter(node -> !groups.hasReported(node)).toList();
-          if (silent.equals(nodes)) {
+          if (nodes.stream().noneMatch(groups::hasAnswered)
+              || all.stream().noneMatch(groups::hasReported)) {
             String problem =
                 "no %s has reported a group: check 'group-status' or 'leader' in the system file"
                     .formatted(role.map(each -> "node of the role " + each.name()).orElse("node"));

@@ -6,10 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -24,6 +24,13 @@ public final class Groups {
 
   private final Map<String, NavigableMap<Long, Entry.GroupsReported>> reports = new HashMap<>();
   private final Map<String, Set<String>> members = new TreeMap<>();
+
+  /// The groups of each node that has answered, at each time at which they changed.
+  private final Map<String, NavigableMap<Long, Set<String>>> replicas = new HashMap<>();
+
+  /// The number of members that each group had under its latest leader, at each change.
+  private final Map<String, NavigableMap<Long, Integer>> ledSizes = new HashMap<>();
+
   private final Map<String, NodePeriods> periods = new TreeMap<>();
   private Topology topology = Topology.NONE;
 
@@ -44,7 +51,13 @@ public final class Groups {
       }
       members.computeIfAbsent(group, unused -> new TreeSet<>()).add(node);
     }
+    if (report.statuses().isPresent()) {
+      update(replicas, node, nanos, Set.copyOf(statuses.keySet()));
+    }
     for (String group : groupsOf(node)) {
+      if (isLed(group)) {
+        update(ledSizes, group, nanos, membersAt(group, nanos).size());
+      }
       Optional<NodeStatus> status = Optional.ofNullable(statuses.get(group));
       periods
           .computeIfAbsent(group, unused -> new NodePeriods())
@@ -54,6 +67,30 @@ public final class Groups {
               status.map(each -> Condition.of(each.isLeader())).orElse(Condition.UNKNOWN),
               status.map(NodeStatus::term).orElse(0L));
     }
+  }
+
+  private static <T> void update(
+      Map<String, NavigableMap<Long, T>> series, String key, long nanos, T value) {
+    if (!valueAt(series, key, nanos).equals(Optional.of(value))) {
+      series.computeIfAbsent(key, unused -> new TreeMap<>()).put(nanos, value);
+    }
+  }
+
+  private static <T> Optional<T> valueAt(
+      Map<String, NavigableMap<Long, T>> series, String key, long nanos) {
+    return Optional.ofNullable(series.get(key))
+        .map(byTime -> byTime.floorEntry(nanos))
+        .map(Map.Entry::getValue);
+  }
+
+  private boolean isLed(String group) {
+    return members.getOrDefault(group, Set.of()).stream()
+        .anyMatch(node ->
+            valueAt(reports, node, Long.MAX_VALUE)
+                .flatMap(Entry.GroupsReported::statuses)
+                .map(statuses -> statuses.get(group))
+                .filter(NodeStatus::isLeader)
+                .isPresent());
   }
 
   private List<String> groupsOf(String node) {
@@ -80,33 +117,39 @@ public final class Groups {
     return !groupsOf(node).isEmpty();
   }
 
+  /// Returns whether a node has ever answered a request for its groups, even with none.
+  public synchronized boolean hasAnswered(String node) {
+    return replicas.containsKey(node);
+  }
+
   /// Returns the nodes that had a replica of a group, according to their last answers before
   /// `nanos`. A node that was down then is still a member.
   public synchronized Set<String> membersAt(String group, long nanos) {
     Set<String> current = new TreeSet<>(members.getOrDefault(group, Set.of()));
-    current.removeIf(node ->
-        Objects.requireNonNull(reports.get(node))
-            .headMap(nanos, true)
-            .descendingMap()
-            .values()
-            .stream()
-            .map(Entry.GroupsReported::statuses)
-            .filter(Optional::isPresent)
-            .findFirst()
-            .filter(statuses -> statuses.orElseThrow().containsKey(group))
-            .isEmpty());
+    current.removeIf(node -> !valueAt(replicas, node, nanos).orElse(Set.of()).contains(group));
     return current;
+  }
+
+  /// Returns the times at which a node gained or lost a replica.
+  public synchronized SortedSet<Long> membershipChanges() {
+    SortedSet<Long> times = new TreeSet<>();
+    replicas.values().forEach(byTime -> times.addAll(byTime.keySet()));
+    return times;
+  }
+
+  /// Returns whether a group has lost half of its replicas since it last had a leader, as one does
+  /// that is being deleted.
+  public synchronized boolean isDissolved(String group, long nanos) {
+    return valueAt(ledSizes, group, nanos)
+        .filter(size -> 2 * membersAt(group, nanos).size() <= size)
+        .isPresent();
   }
 
   /// Returns whether a node answered the last request for its groups.
   synchronized boolean isAnswering(String node) {
-    return reportAt(node, Long.MAX_VALUE).flatMap(Entry.GroupsReported::statuses).isPresent();
-  }
-
-  private Optional<Entry.GroupsReported> reportAt(String node, long nanos) {
-    return Optional.ofNullable(reports.get(node))
-        .map(byTime -> byTime.floorEntry(nanos))
-        .map(Map.Entry::getValue);
+    return valueAt(reports, node, Long.MAX_VALUE)
+        .flatMap(Entry.GroupsReported::statuses)
+        .isPresent();
   }
 
   /// Returns a poll as each group of its node sees it, and as [#MAIN]. A group that the node has
@@ -114,7 +157,7 @@ public final class Groups {
   public synchronized SortedMap<String, Entry.Polled> split(long nanos, Entry.Polled poll) {
     SortedMap<String, Entry.Polled> polls = new TreeMap<>();
     polls.put(MAIN, poll);
-    Optional<Entry.GroupsReported> report = reportAt(poll.node(), nanos);
+    Optional<Entry.GroupsReported> report = valueAt(reports, poll.node(), nanos);
     if (report.isPresent()) {
       Optional<SortedMap<String, NodeStatus>> statuses = report.get().statuses();
       for (String group : statuses.isPresent() ? statuses.get().keySet() : groupsOf(poll.node())) {

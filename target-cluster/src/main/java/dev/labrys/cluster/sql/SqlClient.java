@@ -275,18 +275,16 @@ public final class SqlClient implements Client {
         if (open != null) {
           open.abort(Runnable::run);
         }
-      } catch (SQLException | RuntimeException _) {
-        // Not all drivers can abort.
+      } catch (SQLException | RuntimeException | LinkageError _) {
+        // Not all drivers can abort, and those before JDBC 4.1 lack the method.
       }
     }
 
     /// Closes a connection that is still open. Some drivers would commit without the rollback.
     private void release() {
-      Connection open = connection;
-      try {
+      try (Connection open = connection) {
         if (open != null) {
           open.rollback();
-          open.close();
         }
       } catch (SQLException | RuntimeException _) {
         // The connection is gone, and the database rolls back when it notices that.

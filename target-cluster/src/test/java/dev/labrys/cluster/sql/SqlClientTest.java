@@ -152,7 +152,7 @@ final class SqlClientTest {
     behaviors.put(
         "abort",
         () -> {
-          throw new UnsupportedOperationException();
+          throw new AbstractMethodError();
         });
     try (Client client = client()) {
       client.invoke(WRITE, LONG);

@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
 ///
 /// A read during the run may be stale, as under snapshot isolation. The final reads must reflect
 /// every transfer that has succeeded, and none that has failed. If the system's level permits stale
-/// reads, it is enough that one of them does.
+/// reads, it is enough that one of them does, and the others may lack successful transfers.
 public final class Bank implements Workload, KeyedScript {
   private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e");
   private static final int MAX_AMOUNT = 5;
@@ -107,7 +107,7 @@ public final class Bank implements Workload, KeyedScript {
 
   private static void check(List<Operation> bank, Level level, Review review) {
     List<Operation> transfers = bank.stream().filter(Bank::mayHaveMoved).toList();
-    List<List<Clue>> finalReads = new ArrayList<>();
+    List<Operation> finalReads = new ArrayList<>();
     for (Operation read : bank) {
       if (read.isOk() && read.function().equals("read")) {
         long total = ACCOUNTS.stream().mapToLong(each -> balance(read.output(), each)).sum();
@@ -119,16 +119,24 @@ public final class Bank implements Workload, KeyedScript {
                   "returned %s, whose total is %d instead of 0"
                       .formatted(read.output().brief(), total)));
         } else if (review.isFinal(read)) {
-          finalReads.add(
-              ACCOUNTS.stream()
-                  .flatMap(account -> wrongBalance(account, read, transfers).stream())
-                  .toList());
+          finalReads.add(read);
         }
       }
     }
-    if (!level.permitsStaleReads() || finalReads.stream().noneMatch(List::isEmpty)) {
-      finalReads.stream().flatMap(List::stream).forEach(clue -> review.report(BALANCE, clue));
+    boolean mayBeStale =
+        level.permitsStaleReads()
+            && finalReads.stream()
+                .anyMatch(read -> wrongBalances(read, transfers, false).isEmpty());
+    for (Operation read : finalReads) {
+      wrongBalances(read, transfers, mayBeStale).forEach(clue -> review.report(BALANCE, clue));
     }
+  }
+
+  private static List<Clue> wrongBalances(
+      Operation read, List<Operation> transfers, boolean mayBeStale) {
+    return ACCOUNTS.stream()
+        .flatMap(account -> wrongBalance(account, read, transfers, mayBeStale).stream())
+        .toList();
   }
 
   private static boolean mayHaveMoved(Operation operation) {
@@ -138,13 +146,14 @@ public final class Bank implements Workload, KeyedScript {
   }
 
   private static Optional<Clue> wrongBalance(
-      String account, Operation read, List<Operation> transfers) {
+      String account, Operation read, List<Operation> transfers, boolean mayBeStale) {
     long min = 0;
     long max = 0;
     for (Operation transfer : transfers) {
       long change = change(transfer.input(), account);
-      min += transfer.isOk() ? change : Math.min(0, change);
-      max += transfer.isOk() ? change : Math.max(0, change);
+      boolean isDue = transfer.isOk() && !mayBeStale;
+      min += isDue ? change : Math.min(0, change);
+      max += isDue ? change : Math.max(0, change);
     }
     long balance = balance(read.output(), account);
     if (min <= balance && balance <= max) {

@@ -116,6 +116,45 @@ final class GroupsTest {
   }
 
   @Test
+  void leftoverOfADeletedGroupNeedsNoLeader() {
+    start();
+    withoutShard1.addAll(List.of("b1", "b2"));
+    until(12);
+
+    assertThat(liveness().status()).isEqualTo(Status.VALID);
+  }
+
+  @Test
+  void groupThatHasShrunkUnderItsLeaderStillNeedsOne() {
+    start();
+    withoutShard1.addAll(List.of("b2", "b3"));
+    until(2);
+    leaders.remove("shard.1");
+    until(12);
+
+    assertThat(liveness().reason()).contains("no leader was seen in group shard.1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, INVALID", "false, VALID"})
+  void quorumFollowsTheReplicasDuringAFault(boolean isRegained, Status expected) {
+    start();
+    if (isRegained) {
+      withoutShard1.add("b2");
+    }
+    until(2);
+    kill("b3");
+    until(3);
+    withoutShard1.clear();
+    if (!isRegained) {
+      withoutShard1.add("b2");
+    }
+    outageWithout();
+
+    assertThat(liveness().status()).isEqualTo(expected);
+  }
+
+  @Test
   void formerMemberDoesNotCountTowardAQuorum() {
     start();
     withoutShard1.add("b2");

@@ -134,10 +134,13 @@ public final class Audit {
   }
 
   public void perform() throws InterruptedException {
-    if (experiment.workload().level().filter(Level::permitsStaleReads).isPresent()) {
-      awaitVisibility();
-    }
+    boolean isVisible =
+        experiment.workload().level().filter(Level::permitsStaleReads).isEmpty()
+            || awaitVisibility();
     recorder.record(new Entry.PhaseStarted(Entry.Phase.FINAL_READS));
+    if (!isVisible) {
+      return;
+    }
     ReadBack all =
         new ReadBack(load.clients().finalReads().toList(), retryBudget(1))
             .continuing(experiment.workload(), load.operations())
@@ -155,11 +158,13 @@ public final class Audit {
   }
 
   /// Lets a recovery bound pass, so that a write that is not yet visible is not taken for lost.
-  private void awaitVisibility() throws InterruptedException {
-    RetryBudget budget = retryBudget(1);
+  /// Returns false if the run is stopped first.
+  private boolean awaitVisibility() throws InterruptedException {
+    RetryBudget budget = retryBudget(1).until(load.isStopped());
     while (budget.awaitRetry()) {
       // The budget is extended if the host stalls.
     }
+    return !load.isStopped().getAsBoolean();
   }
 
   private void auditReplicas() throws InterruptedException {

@@ -12,8 +12,11 @@ import dev.labrys.checker.run.consistency.LostWrites;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Settings;
 import dev.labrys.harness.experiment.Samples;
+import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.AuditStep;
@@ -32,6 +35,8 @@ import dev.labrys.workload.Generator;
 import dev.labrys.workload.KeyPlan;
 import dev.labrys.workload.KeyedScript;
 import dev.labrys.workload.OperationRecorder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +49,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,7 +61,9 @@ final class AuditTest {
   private static final int KEYS = 500;
 
   private final ToyCluster cluster = new ToyCluster();
+  private Experiment experiment = Samples.simulated("register", "kill", 1);
   private boolean toleratesCorruption;
+  private boolean isStopped;
 
   /// Writes its own number to each key.
   private record Writes() implements KeyedScript {
@@ -117,7 +125,6 @@ final class AuditTest {
                 toleratesCorruption ? List.of(Tolerance.CORRUPT_FILES) : List.of(),
                 false),
             cluster::nowNanos);
-    Experiment experiment = Samples.simulated("register", "kill", 1);
     ClientPool clients =
         cluster.connect(
             Collections.nCopies(experiment.load().clients(), NodeId.numbered(1)),
@@ -140,7 +147,7 @@ final class AuditTest {
             recorder,
             cluster,
             cluster::advance,
-            new Audit.Load(clients, KEYS, () -> false))
+            new Audit.Load(clients, KEYS, () -> isStopped))
         .perform();
     cluster.advance(SECOND);
     RunRecord record = recorder.toRecord();
@@ -181,6 +188,24 @@ final class AuditTest {
             cluster.n3.applied++;
           });
     }
+  }
+
+  @Test
+  void stoppedRunDoesNotReadBeforeItsWritesMustBeVisible(@TempDir Path folder) throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("store.yaml"),
+            """
+            name: store
+            start: store {id} {peer} {client-port} {data} {others}
+            election-timeout: 1s
+            level: serializable
+            """);
+    ClusterPlan plan = new ClusterPlan(file.toString(), Deployment.PROCESSES, 3, Settings.NONE);
+    experiment = experiment.toBuilder().cluster(plan).build();
+    isStopped = true;
+
+    audit(_ -> {}).assertAudit(Status.INCONCLUSIVE, "the run ended during the final reads");
   }
 
   @Test

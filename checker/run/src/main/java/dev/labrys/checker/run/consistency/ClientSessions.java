@@ -13,8 +13,9 @@ import java.util.Map;
 /// The sessions of a run. A database keeps the promises of a session for one connection, but a
 /// process may reconnect, and the audit always does.
 ///
-/// A session therefore ends if another node answers, and after any failure but an abort. A client
-/// that names no nodes hides its connections, and must itself keep its session.
+/// A session therefore ends if another node answers, after a redirect, which may open a connection
+/// of its own, and after any failure but an abort. A client that names no nodes hides its
+/// connections, and must itself keep its session.
 final class ClientSessions implements Sessions {
   /// For each operation, the index of the first one of its session.
   private final int[] firsts;
@@ -37,7 +38,12 @@ final class ClientSessions implements Sessions {
 
   private boolean continues(Operation previous, Operation next) {
     Route route = routes.get(previous.index());
+    boolean isRedirected =
+        !route.assignedNode().isEmpty()
+            && !route.lastNode().isEmpty()
+            && !route.assignedNode().equals(route.lastNode());
     return route.lastNode().equals(routes.get(next.index()).lastNode())
+        && !isRedirected
         && (previous.isOk()
             || route.reason() == FailureReason.ABORTED
             || route.lastNode().isEmpty());

@@ -121,6 +121,11 @@ public final class Health {
                 start.entry().fromNanos(),
                 start.nanos()));
     events.all(Entry.ErrorInjected.class).forEach(error -> changes.add(error.nanos()));
+    // Who has a replica matters only while some node is away.
+    events.groups().membershipChanges().stream()
+        .filter(nanos ->
+            spans.stream().anyMatch(span -> span.fromNanos() <= nanos && nanos < span.toNanos()))
+        .forEach(changes::add);
     changes.add(events.start(Entry.Phase.LOAD).orElse(0));
     spans.sort(Comparator.comparingLong(Span::fromNanos));
   }

@@ -249,7 +249,7 @@ final class Ledger {
 
   private void onPoll(long nanos, String name, Entry.Polled poll) {
     boolean isInCore = window.core().contains(poll.node());
-    if (!isJudged.test(name)) {
+    if (!isJudged.test(name) || events.groups().isDissolved(name, nanos)) {
       return;
     }
     Group group = group(name);

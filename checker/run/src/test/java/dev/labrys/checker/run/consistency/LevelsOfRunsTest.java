@@ -71,6 +71,22 @@ final class LevelsOfRunsTest {
     assertThat(kinds(run)).hasSize(isViolation ? 1 : 0);
   }
 
+  @ParameterizedTest
+  @CsvSource({"n1, true", "n2, false"})
+  void redirectEndsASession(String assigned, boolean isViolation) {
+    RunScript run = appends(Level.STRONG_SESSION_SERIALIZABLE);
+    for (Outcome outcome : List.of(ok(Value.of(1), Value.of(2)), ok(Value.of(1)))) {
+      run.after(1).clients().invoke(9, "txn", Value.nil(), step("r", Value.nil()), at(assigned));
+      run.after(1).clients().complete(9, outcome, at("n1"));
+    }
+
+    assertThat(kinds(run)).hasSize(isViolation ? 1 : 0);
+  }
+
+  private static Value.MapOf at(String node) {
+    return new Value.MapOf(Map.of(RunHistory.NODE, Value.of(node)));
+  }
+
   @Test
   void finalReadsBelongToNoSession() {
     RunScript run = appends(Level.STRONG_SESSION_SERIALIZABLE);
