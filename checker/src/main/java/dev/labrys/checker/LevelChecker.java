@@ -76,10 +76,13 @@ public record LevelChecker(Level required, SearchBudget budget, Sessions session
   private static Map<Level, Finding> inapplicable(List<Level> levels, List<Omission> omissions) {
     Map<Level, Finding> findings = new EnumMap<>(Level.class);
     for (Omission omission : omissions) {
-      Level.Order order =
-          omission == Omission.PROCESSES ? Level.Order.SESSION : Level.Order.REAL_TIME;
       levels.stream()
-          .filter(level -> level.order() == order)
+          .filter(level ->
+              switch (level.order()) {
+                case ANY -> false;
+                case SESSION -> omission == Omission.PROCESSES;
+                case REAL_TIME -> omission.hidesRealTimeOrder();
+              })
           .forEach(level -> findings.put(level, new Finding.Inapplicable(omission.reason())));
     }
     return findings;

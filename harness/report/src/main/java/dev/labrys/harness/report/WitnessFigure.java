@@ -86,7 +86,7 @@ final class WitnessFigure {
   }
 
   String describe(Operation operation) {
-    boolean hasTimes = lastTime(operation) != 0 && !omissions.contains(Omission.ORDER);
+    boolean hasTimes = !omissions.contains(Omission.TIMES) && !omissions.contains(Omission.ORDER);
     return describe(operation, hasTimes, TEXT_LIMIT);
   }
 

@@ -109,7 +109,7 @@ final class CheckCommandTest {
     assertThat(skewed.exitCode()).isEqualTo(1);
     assertThat(skewed.out())
         .contains("G2-item", "T0 read list \"x\" and did not see element 1")
-        .doesNotContain("process 0");
+        .doesNotContain("process 0", " ms to ");
     assertThat(directory.resolve("skew.html")).content().contains("<svg", "G2-item");
     assertThat(check("skew.json", "--level", "serializable", "--json").out())
         .contains("\"anomaly\"");
