@@ -3,9 +3,11 @@ package dev.labrys.checker.run.coverage;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.liveness.Health;
+import dev.labrys.history.Interval;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.Request;
@@ -155,7 +157,7 @@ final class FaultLeaks {
                         .distinct()
                         .count()
                     >= MIN_ADVANCES
-                || keptServing(node, halt))
+                || keptServing(node, new Interval(halt.activeNanos(), halt.healingNanos())))
         .findFirst()
         .map(node ->
             isStop
@@ -174,13 +176,14 @@ final class FaultLeaks {
       return Optional.empty();
     }
     List<String> isolated = nodes.stream().filter(node -> lacksQuorum(node, cut)).toList();
+    Interval time = timeInForce(cut);
     Optional<String> leak =
         isolated.stream()
-            .filter(node -> commitsNewEntries(node, cut) || keptServing(node, cut))
+            .filter(node -> commitsNewEntries(node, time) || keptServing(node, time))
             .findFirst()
             .or(() ->
                 Optional.of("a node")
-                    .filter(_ -> isolated.equals(nodes) && keptAcknowledging(cut, _ -> true)));
+                    .filter(_ -> isolated.equals(nodes) && keptAcknowledging(time, _ -> true)));
     return leak.map(node ->
         anomaly(
             ISOLATED_NODE_COMMITS,
@@ -188,15 +191,30 @@ final class FaultLeaks {
                 .formatted(node, Timed.seconds(cut.activeNanos()))));
   }
 
+  /// Returns the time in which a cut was certainly in force. A supervisor may restart a node at an
+  /// address that the cut does not cover yet, as Kubernetes does when it replaces a pod.
+  private Interval timeInForce(RecordedFault cut) {
+    long toNanos =
+        record.events().periods().stream()
+            .filter(period ->
+                record.setup().hasExternalRestarts()
+                    && period.condition() == NodePeriod.Condition.DOWN)
+            .map(NodePeriod::interval)
+            .filter(down -> down.toNanos() > cut.startNanos())
+            .mapToLong(Interval::fromNanos)
+            .reduce(cut.healingNanos(), Math::min);
+    return new Interval(cut.activeNanos(), Math.max(cut.activeNanos(), toNanos));
+  }
+
   /// Returns whether `node` kept acknowledging requests during a fault. This is never assumed with
   /// gateways, because a gateway may pass a request to any node.
-  private boolean keptServing(String node, RecordedFault fault) {
+  private boolean keptServing(String node, Interval fault) {
     return record.events().all(Entry.GatewaysUsed.class).isEmpty()
         && keptAcknowledging(fault, node::equals);
   }
 
-  private boolean keptAcknowledging(RecordedFault fault, Predicate<String> senders) {
-    return writes(fault.activeNanos(), fault.healingNanos())
+  private boolean keptAcknowledging(Interval fault, Predicate<String> senders) {
+    return writes(fault.fromNanos(), fault.toNanos())
             .filter(write -> senders.test(write.lastNode()))
             .count()
         >= MIN_ADVANCES;
@@ -239,9 +257,9 @@ final class FaultLeaks {
   }
 
   /// Returns whether the commit index of `node` has passed a write that began during the cut.
-  private boolean commitsNewEntries(String node, RecordedFault cut) {
+  private boolean commitsNewEntries(String node, Interval cut) {
     OptionalLong acknowledgedNanos =
-        writes(cut.activeNanos(), cut.healingNanos())
+        writes(cut.fromNanos(), cut.toNanos())
             .mapToLong(write -> write.interval().toNanos())
             .findFirst();
     if (acknowledgedNanos.isEmpty()) {
@@ -250,7 +268,7 @@ final class FaultLeaks {
     long writeIndexBound =
         commitIndexes(record.setup().nodes(), acknowledgedNanos.getAsLong() + STATUS_DELAY_NANOS)
             .reduce(-1L, Math::max);
-    return commitIndexes(List.of(node), cut.healingNanos())
+    return commitIndexes(List.of(node), cut.toNanos())
             .filter(index -> index > writeIndexBound)
             .distinct()
             .count()

@@ -12,6 +12,7 @@ import dev.labrys.history.record.RunHistory;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,6 +55,37 @@ final class FaultLeaksTest {
     assertThat(leaksIfN1Serves(run)).isEqualTo(isLeak);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true, before, true",
+    "true, during, false",
+    "true, after, true",
+    "false, during, true"
+  })
+  void aCutMayLapseOnceASupervisorHasRestartedANode(
+      boolean isSupervised, String restart, boolean isLeak) {
+    RunScript run = isSupervised ? RunScript.supervised() : new RunScript();
+    restartIf(restart.equals("before"), run);
+    List<String> links =
+        RunScript.NODES.stream().flatMap(peer -> Stream.of("n1>" + peer, peer + ">n1")).toList();
+    run.inject(
+        new FaultDescription(
+            "cut", "cut", List.of("n1"), links, Set.of(FaultEffect.CUTS_LINKS), 0));
+    restartIf(restart.equals("during"), run);
+    serveThroughN1(run);
+    restartIf(restart.equals("after"), run);
+
+    assertThat(new FaultLeaks(run.recorder().toRecord()).find().isPresent()).isEqualTo(isLeak);
+  }
+
+  private static void restartIf(boolean condition, RunScript run) {
+    if (condition) {
+      run.after(1).down("n2");
+      run.after(1).follower("n2", 1);
+      run.after(1);
+    }
+  }
+
   /// @param spared a link between the two sides that is not cut
   @ParameterizedTest
   @CsvSource({
@@ -84,12 +116,16 @@ final class FaultLeaksTest {
   }
 
   private static boolean leaksIfN1Serves(RunScript run) {
+    serveThroughN1(run);
+    return new FaultLeaks(run.recorder().toRecord()).find().isPresent();
+  }
+
+  private static void serveThroughN1(RunScript run) {
     for (int write = 0; write < 10; write++) {
       run.after(0.1).beginWrite(1);
       run.clients()
           .complete(
               1, Outcome.ok(Value.nil()), new Value.MapOf(Map.of(RunHistory.NODE, Value.of("n1"))));
     }
-    return new FaultLeaks(run.recorder().toRecord()).find().isPresent();
   }
 }
