@@ -14,6 +14,7 @@ import dev.labrys.history.record.Request;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Timed;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -176,14 +177,19 @@ final class FaultLeaks {
       return Optional.empty();
     }
     List<String> isolated = nodes.stream().filter(node -> lacksQuorum(node, cut)).toList();
-    Interval time = timeInForce(cut);
+    List<Interval> periods = periodsInForce(cut);
     Optional<String> leak =
         isolated.stream()
-            .filter(node -> commitsNewEntries(node, time) || keptServing(node, time))
+            .filter(node ->
+                periods.stream()
+                    .anyMatch(time -> commitsNewEntries(node, time) || keptServing(node, time)))
             .findFirst()
             .or(() ->
                 Optional.of("a node")
-                    .filter(_ -> isolated.equals(nodes) && keptAcknowledging(time, _ -> true)));
+                    .filter(_ ->
+                        isolated.equals(nodes)
+                            && periods.stream()
+                                .anyMatch(time -> keptAcknowledging(time, _ -> true))));
     return leak.map(node ->
         anomaly(
             ISOLATED_NODE_COMMITS,
@@ -191,19 +197,26 @@ final class FaultLeaks {
                 .formatted(node, Timed.seconds(cut.activeNanos()))));
   }
 
-  /// Returns the time in which a cut was certainly in force. A supervisor may restart a node at an
-  /// address that the cut does not cover yet, as Kubernetes does when it replaces a pod.
-  private Interval timeInForce(RecordedFault cut) {
-    long toNanos =
+  /// Returns the periods in which a cut was in force. A supervisor may restart a node at another
+  /// address, as Kubernetes does when it replaces a pod, and the cut then has a bound to cover
+  /// that.
+  private List<Interval> periodsInForce(RecordedFault cut) {
+    List<Interval> downtimes =
         record.events().periods().stream()
-            .filter(period ->
-                record.setup().hasExternalRestarts()
-                    && period.condition() == NodePeriod.Condition.DOWN)
+            .filter(period -> period.condition() == NodePeriod.Condition.DOWN)
             .map(NodePeriod::interval)
-            .filter(down -> down.toNanos() > cut.startNanos())
-            .mapToLong(Interval::fromNanos)
-            .reduce(cut.healingNanos(), Math::min);
-    return new Interval(cut.activeNanos(), Math.max(cut.activeNanos(), toNanos));
+            .filter(
+                down -> down.toNanos() > cut.startNanos() && down.fromNanos() < cut.healingNanos())
+            .sorted(Comparator.comparingLong(Interval::fromNanos))
+            .toList();
+    List<Interval> periods = new ArrayList<>();
+    long fromNanos = cut.activeNanos();
+    for (Interval down : record.setup().hasExternalRestarts() ? downtimes : List.<Interval>of()) {
+      periods.add(new Interval(fromNanos, Math.max(fromNanos, down.fromNanos())));
+      fromNanos = Math.max(fromNanos, down.toNanos() + record.setup().recoveryNanos());
+    }
+    periods.add(new Interval(fromNanos, Math.max(fromNanos, cut.healingNanos())));
+    return periods;
   }
 
   /// Returns whether `node` kept acknowledging requests during a fault. This is never assumed with

@@ -59,6 +59,7 @@ final class FaultLeaksTest {
   @CsvSource({
     "true, before, true",
     "true, during, false",
+    "true, early, true",
     "true, after, true",
     "false, during, true"
   })
@@ -71,6 +72,8 @@ final class FaultLeaksTest {
     run.inject(
         new FaultDescription(
             "cut", "cut", List.of("n1"), links, Set.of(FaultEffect.CUTS_LINKS), 0));
+    restartIf(restart.equals("early"), run);
+    run.after(60);
     restartIf(restart.equals("during"), run);
     serveThroughN1(run);
     restartIf(restart.equals("after"), run);
