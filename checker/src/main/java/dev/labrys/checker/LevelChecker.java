@@ -76,13 +76,10 @@ public record LevelChecker(Level required, SearchBudget budget, Sessions session
   private static Map<Level, Finding> inapplicable(List<Level> levels, List<Omission> omissions) {
     Map<Level, Finding> findings = new EnumMap<>(Level.class);
     for (Omission omission : omissions) {
+      Level.Order order =
+          omission == Omission.PROCESSES ? Level.Order.SESSION : Level.Order.REAL_TIME;
       levels.stream()
-          .filter(level ->
-              switch (level.order()) {
-                case ANY -> false;
-                case SESSION -> omission == Omission.PROCESSES;
-                case REAL_TIME -> omission.hidesRealTimeOrder();
-              })
+          .filter(level -> level.order() == order)
           .forEach(level -> findings.put(level, new Finding.Inapplicable(omission.reason())));
     }
     return findings;

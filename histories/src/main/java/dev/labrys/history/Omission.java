@@ -8,8 +8,7 @@ import java.util.stream.Stream;
 public enum Omission {
   PROCESSES("the history names no processes"),
   INVOCATIONS("the history has no invocations"),
-  ORDER("the times of the history are out of order, and it has no indexes"),
-  TIMES("the history has no times");
+  ORDER("the times of the history are out of order, and it has no indexes");
 
   /// The source of the notes. The label of each is the name of its constant.
   public static final String SOURCE = "omission";
@@ -31,11 +30,6 @@ public enum Omission {
     return event instanceof Event.Note note
         && note.source().equals(SOURCE)
         && note.label().equals(name());
-  }
-
-  /// Returns whether it is unknown which operations had returned when another was called.
-  public boolean hidesRealTimeOrder() {
-    return this == INVOCATIONS || this == ORDER;
   }
 
   /// Returns a clause that says what is missing.

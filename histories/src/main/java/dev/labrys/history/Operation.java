@@ -51,6 +51,11 @@ public record Operation(
     }
   }
 
+  /// Returns whether the times were recorded. A history without times has positions in their place.
+  public boolean isTimed() {
+    return callTime != callPosition || (returnPosition != NEVER && returnTime != returnPosition);
+  }
+
   public boolean isOk() {
     return outcome instanceof Outcome.Ok;
   }

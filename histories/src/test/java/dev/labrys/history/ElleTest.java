@@ -37,9 +37,8 @@ final class ElleTest {
       delimiter = '|',
       textBlock =
           """
-          PROCESSES   | {:type :invoke :time 1 :value [[:r 1 nil]]} {:type :ok :value [[:r 1 []]]}
-          INVOCATIONS | {:process 0 :type :ok :time 1 :value [[:r 1 []]]}
-          TIMES       | {:process 0 :type :invoke :value [[:r 1 nil]]} {:process 0 :type :ok :value [[:r 1 []]]}
+          PROCESSES   | {:type :invoke :value [[:r 1 nil]]} {:type :ok :value [[:r 1 []]]}
+          INVOCATIONS | {:process 0 :type :ok :value [[:r 1 []]]}
           ORDER       | {:process 0 :type :invoke :time 2 :value [[:r 1 nil]]} {:process 0 :type :ok :time 1 :value [[:r 1 []]]}
           """)
   void notesWhatTransactionsOmit(Omission omission, String text) {

@@ -86,9 +86,6 @@ final class JepsenParser implements EventSource {
   }
 
   private void supplement(JepsenOp op) {
-    if (op.time == null && latestTime == Long.MIN_VALUE && isTransaction(op)) {
-      note(Omission.TIMES, op);
-    }
     if (op.process == null && isTransaction(op)) {
       if (INVOKE.equals(op.type) && events.isPending(0)) {
         throw events.malformed(op, "transactions that overlap need a :process");

@@ -4,6 +4,7 @@ import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Formats values, operations and quantities as short, sanitized text.
@@ -136,6 +137,13 @@ final class DisplayText {
     String digits = String.format(Locale.ROOT, Math.abs(amount) < 99.95 ? "%.2f" : "%.0f", amount);
     String trimmed = digits.contains(".") ? digits.replaceAll("\\.?0+$", "") : digits;
     return trimmed + " " + unit;
+  }
+
+  /// Returns when an operation was called and when it returned, unless it has no times.
+  static Optional<String> period(Operation operation) {
+    return operation.isTimed()
+        ? Optional.of(timestamp(operation.callTime()) + " to " + timestamp(operation.returnTime()))
+        : Optional.empty();
   }
 
   /// Formats a timestamp. The unit is always milliseconds, so that a column of times is easy to

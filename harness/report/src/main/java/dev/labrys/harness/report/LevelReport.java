@@ -63,7 +63,7 @@ public record LevelReport(String source, LevelVerdict verdict, List<FaultInterva
     }
     out.blank().paragraph(Tone.NORMAL, "  ", WitnessFigure.conclusion(witness));
     for (FaultInterval fault : WitnessFigure.faultsAround(witness, faults)) {
-      out.field("fault", WitnessFigure.describe(fault));
+      out.field("fault", figure.describe(fault));
     }
   }
 

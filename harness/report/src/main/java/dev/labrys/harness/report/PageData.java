@@ -51,6 +51,7 @@ final class PageData {
     json.writeStartObject();
     json.writeStringField("kind", checkedHistory.word());
     json.writeNumberField("epoch", data.epoch);
+    json.writeBooleanField("isTimed", excerpt.operations().stream().anyMatch(Operation::isTimed));
     data.operations();
     data.verdict();
     data.marks();

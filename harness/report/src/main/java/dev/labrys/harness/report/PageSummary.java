@@ -13,6 +13,7 @@ import java.util.Locale;
 /// table of the counterexample. It needs no script and is accessible to screen readers.
 record PageSummary(CheckedHistory checkedHistory, Excerpt excerpt) {
   private static final int REASON_LIMIT = 4000;
+  private static final String NO_TIME = "no time recorded";
   private static final int TEXT_LIMIT = 200;
 
   String header() {
@@ -159,8 +160,8 @@ record PageSummary(CheckedHistory checkedHistory, Excerpt excerpt) {
             operation.process(),
             Html.escape(DisplayText.request(operation, TEXT_LIMIT)),
             Html.escape(DisplayText.response(operation, TEXT_LIMIT)),
-            DisplayText.timestamp(operation.callTime()),
-            DisplayText.timestamp(operation.returnTime()),
+            operation.isTimed() ? DisplayText.timestamp(operation.callTime()) : NO_TIME,
+            operation.isTimed() ? DisplayText.timestamp(operation.returnTime()) : NO_TIME,
             role);
   }
 }

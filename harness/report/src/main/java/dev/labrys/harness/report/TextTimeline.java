@@ -141,13 +141,13 @@ final class TextTimeline {
       boolean isCulprit = operation.index() == culprit.index();
       if (i >= first || isCulprit) {
         lines.add(
-            "%-12s %-34s %s to %s%s"
+            "%-12s %-34s %s%s"
                 .formatted(
                     "process " + operation.process(),
                     DisplayText.exchange(operation, 34),
-                    DisplayText.timestamp(operation.callTime()),
-                    DisplayText.timestamp(operation.returnTime()),
-                    isCulprit ? "  " + CULPRIT : ""));
+                    DisplayText.period(operation).orElse(""),
+                    isCulprit ? "  " + CULPRIT : "")
+                .stripTrailing());
       }
     }
     return lines;

@@ -184,13 +184,12 @@ public final class VerdictText {
   }
 
   private static String describe(Operation operation) {
-    return "operation %d, process %d: %s, %s to %s"
+    return "operation %d, process %d: %s%s"
         .formatted(
             operation.index(),
             operation.process(),
             DisplayText.exchange(operation, LABEL_LIMIT),
-            DisplayText.timestamp(operation.callTime()),
-            DisplayText.timestamp(operation.returnTime()));
+            DisplayText.period(operation).map(", "::concat).orElse(""));
   }
 
   private void line(String text) {

@@ -86,8 +86,12 @@ final class WitnessFigure {
   }
 
   String describe(Operation operation) {
-    boolean hasTimes = !omissions.contains(Omission.TIMES) && !omissions.contains(Omission.ORDER);
-    return describe(operation, hasTimes, TEXT_LIMIT);
+    return describe(operation, hasTimes(), TEXT_LIMIT);
+  }
+
+  private boolean hasTimes() {
+    return !omissions.contains(Omission.ORDER)
+        && witness.operations().stream().anyMatch(Operation::isTimed);
   }
 
   private String describe(Operation operation, boolean showsTimes, int limit) {
@@ -96,21 +100,19 @@ final class WitnessFigure {
       prefix.add("process " + operation.process());
     }
     if (showsTimes) {
-      prefix.add(
-          DisplayText.timestamp(operation.callTime())
-              + " to "
-              + DisplayText.timestamp(operation.returnTime()));
+      DisplayText.period(operation).ifPresent(prefix::add);
     }
     return prefix + steps(operation, limit);
   }
 
-  static String describe(FaultInterval fault) {
-    return "%s%s, %s to %s"
+  String describe(FaultInterval fault) {
+    String period =
+        DisplayText.timestamp(fault.from()) + " to " + DisplayText.timestamp(fault.to());
+    return "%s%s%s"
         .formatted(
             DisplayText.text(fault.fault(), LABEL_LIMIT),
             fault.targets().isNil() ? "" : " " + DisplayText.value(fault.targets(), LABEL_LIMIT),
-            DisplayText.timestamp(fault.from()),
-            DisplayText.timestamp(fault.to()));
+            hasTimes() ? ", " + period : "");
   }
 
   private static String steps(Operation operation, int limit) {

@@ -10,6 +10,7 @@ class Controls {
     byId("views").hidden = model.minimal.length === 0;
     byId("minimalcount").textContent = String(model.minimal.length);
     byId("wholecount").textContent = model.size.toLocaleString("en");
+    byId("axes").hidden = !model.isTimed;
     byId("culprit").hidden = model.culprit === NONE;
     this.#choose("view-minimal", () => (page.isWhole = false));
     this.#choose("view-whole", () => (page.isWhole = true));

@@ -34,10 +34,14 @@ class Details {
       ["Process", String(model.process[id])],
       ["Request", model.request(id)],
       ["Response", model.response(id)],
-      ["Invoked", timestamp(model.call[id], model.epoch)],
-      ["Returned", timestamp(model.returnTime[id], model.epoch)],
-      ["Latency", duration(model.returnTime[id] - model.call[id])],
     ];
+    if (model.isTimed) {
+      facts.push(
+        ["Invoked", timestamp(model.call[id], model.epoch)],
+        ["Returned", timestamp(model.returnTime[id], model.epoch)],
+        ["Latency", duration(model.returnTime[id] - model.call[id])],
+      );
+    }
     if (model.key[id] !== NONE) facts.splice(2, 0, ["Key", model.text(model.key[id])]);
     const list = element("dl");
     for (const [name, text] of facts) list.append(element("dt", {}, name), element("dd", {}, text));
@@ -68,7 +72,9 @@ class Details {
     const parts = ["Process " + model.process[id], model.request(id), "response " + model.response(id)];
     if (id === model.culprit) parts.unshift("Culprit");
     if (model.inMinimal[id]) parts.push("part of the counterexample");
-    parts.push("invoked at " + timestamp(model.call[id], model.epoch), "took " + duration(model.returnTime[id] - model.call[id]));
+    if (model.isTimed) {
+      parts.push("invoked at " + timestamp(model.call[id], model.epoch), "took " + duration(model.returnTime[id] - model.call[id]));
+    }
     if (order) {
       for (const line of this.#describeStep(id, order)) {
         parts.push(line.map((piece) => piece.textContent ?? piece).join(""));
@@ -88,8 +94,10 @@ class Details {
     const lines = [
       element("strong", {}, model.label(id)),
       "process " + model.process[id] + (model.key[id] === NONE ? "" : ", key " + model.text(model.key[id])),
-      duration(model.returnTime[id] - model.call[id]) + " from " + timestamp(model.call[id], model.epoch),
     ];
+    if (model.isTimed) {
+      lines.push(duration(model.returnTime[id] - model.call[id]) + " from " + timestamp(model.call[id], model.epoch));
+    }
     if (order) for (const line of this.#describeStep(id, order)) lines.push(element("span", {}, ...line));
     this.tooltip.replaceChildren(...lines.map((line) => element("div", {}, line)));
     const box = this.tooltip.getBoundingClientRect();

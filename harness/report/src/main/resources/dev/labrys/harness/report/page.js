@@ -19,7 +19,7 @@ class Page {
     this.orderChoice = model.orders.findIndex((order) => order.key === this.key);
     if (this.orderChoice === -1 && model.orders.length > 0) this.orderChoice = 0;
     if (model.kind === "valid" && model.orders.length > 0) this.key = model.orders[0].key;
-    this.axis = NONE;
+    this.axis = model.isTimed ? NONE : EVEN;
     new Gestures(this, byId("canvas"), byId("overview"));
   }
 

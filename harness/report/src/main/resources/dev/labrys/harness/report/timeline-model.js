@@ -39,6 +39,7 @@ class TimelineModel {
     const columns = data.operations;
     this.kind = data.kind;
     this.epoch = data.epoch;
+    this.isTimed = data.isTimed;
     this.texts = data.texts;
     this.size = columns.process.length;
     this.index = sums(columns.index, Float64Array);

@@ -147,7 +147,7 @@ final class FileChecker {
       }
     }
     for (Omission omission : Omission.in(history.annotations())) {
-      if (omission.hidesRealTimeOrder()) {
+      if (omission != Omission.PROCESSES) {
         throw CommandFailure.usage(
             "linearizability can't be checked, because " + omission.reason());
       }

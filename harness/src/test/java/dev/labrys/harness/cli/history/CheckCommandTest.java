@@ -65,6 +65,15 @@ final class CheckCommandTest {
     assertThat(result.err()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"--model=register", "--level=sequential"})
+  void showsTimesOnlyIfTheHistoryHasThem(String option) throws IOException {
+    write("untimed.edn", BAD.replaceAll(", :time \\d", ""));
+
+    assertThat(check("bad.edn", option).out()).contains("read -> 2", " ms to ");
+    assertThat(check("untimed.edn", option).out()).contains("read -> 2").doesNotContain(" ms to ");
+  }
+
   @Test
   void explainsInvalidHistoryAndExitsWithOne() {
     CommandLineResult result = check("bad.edn", "-m", "register");
