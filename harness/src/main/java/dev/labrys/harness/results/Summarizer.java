@@ -111,8 +111,12 @@ public record Summarizer(
                 "this is shard %s; 'labrys merge' gives the verdict of all".formatted(shard)));
     if (total.statistics().overloadedRuns() > 0) {
       notes.add(
-          "the host was overloaded in %s; liveness was not judged while it stalled"
-              .formatted(CheckResult.count(total.statistics().overloadedRuns(), "valid run")));
+          "the host was overloaded in %s, and liveness was not judged while it stalled; %s"
+              .formatted(
+                  CheckResult.count(total.statistics().overloadedRuns(), "valid run"),
+                  results.origin().kind() == Origin.Kind.HUNT
+                      ? "try a lower --parallel, or a machine with less other work"
+                      : "try a machine with less other work"));
     }
     notes.addAll(undecided(total, verdict));
     results
