@@ -1,9 +1,11 @@
 package dev.labrys.cluster.container;
 
+import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,6 +16,10 @@ import java.util.function.Consumer;
 /// A runner on another machine or in another container may still be alive, so its resources are
 /// removed only with [CleanupScope#ALL].
 public final class ContainerLeftovers implements Leftovers {
+  /// An engine completes the last request of a killed runner, and only then lists what that
+  /// created. It offers no way to wait for that. A network takes about 150 ms.
+  private static final Duration SETTLING_TIME = Duration.ofSeconds(1);
+
   private final EngineResources resources;
 
   public ContainerLeftovers(Engine engine) {
@@ -22,7 +28,6 @@ public final class ContainerLeftovers implements Leftovers {
 
   @Override
   public List<Leftover> list(CleanupScope scope) throws IOException {
-
     List<Leftover> found = new ArrayList<>();
     for (EngineResources.Resource resource : resources.listAll()) {
       RunLabels.ownerIn(resource.labels())
@@ -35,6 +40,7 @@ public final class ContainerLeftovers implements Leftovers {
   /// Removes whole runs, because their resources depend on each other.
   @Override
   public void remove(CleanupScope scope, Consumer<String> removed) throws IOException {
+    Await.sleep(SETTLING_TIME);
     List<String> runs =
         list(scope).stream().map(found -> found.owner().shortId()).distinct().toList();
     BestEffort.forEach(runs, run -> resources.remove(run, removed));
