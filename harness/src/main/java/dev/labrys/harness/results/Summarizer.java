@@ -110,13 +110,7 @@ public record Summarizer(
             notes.add(
                 "this is shard %s; 'labrys merge' gives the verdict of all".formatted(shard)));
     if (total.statistics().overloadedRuns() > 0) {
-      notes.add(
-          "the host was overloaded in %s, and liveness was not judged while it stalled; %s"
-              .formatted(
-                  CheckResult.count(total.statistics().overloadedRuns(), "valid run"),
-                  results.origin().kind() == Origin.Kind.HUNT
-                      ? "try a lower --parallel, or a machine with less other work"
-                      : "try a machine with less other work"));
+      notes.add(overload(total.statistics().overloadedRuns()));
     }
     notes.addAll(undecided(total, verdict));
     results
@@ -161,6 +155,15 @@ public record Summarizer(
     }
     results.tests().forEach(part -> addNotes(part, total.statistics().trends(), notes));
     return notes.stream().distinct().toList();
+  }
+
+  private String overload(long runs) {
+    return "the host was overloaded in %s, and liveness was not judged while it stalled; %s"
+        .formatted(
+            CheckResult.count(runs, "valid run"),
+            results.origin().kind() == Origin.Kind.HUNT
+                ? "try a lower --parallel, or a machine with less other work"
+                : "try a machine with less other work");
   }
 
   /// Explains the common reasons for inconclusive runs in a pass, and names the saved examples.
