@@ -9,11 +9,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -36,28 +38,42 @@ public record Trend(String subject, String remark) {
         record.events().all(Entry.ResourcesUsed.class).stream()
             .collect(
                 Collectors.groupingBy(
-                    sample -> sample.entry().process(), TreeMap::new, Collectors.toList()))
+                    sample -> sample.entry().process(), LinkedHashMap::new, Collectors.toList()))
             .values();
+    Map<String, List<Timed<Entry.ResourcesUsed>>> firstProcesses = new HashMap<>();
+    processes.forEach(samples -> firstProcesses.putIfAbsent(node(samples), samples));
     List<Trend> trends = new ArrayList<>(slowdown(record).stream().toList());
     for (Resource resource : Resource.values()) {
       processes.stream()
-          .flatMap(samples -> growth(resource, samples).stream())
+          .flatMap(samples -> growth(resource, samples, firstProcesses.get(node(samples))).stream())
           .findFirst()
           .ifPresent(trends::add);
     }
     return trends;
   }
 
+  private static String node(List<Timed<Entry.ResourcesUsed>> samples) {
+    return samples.getFirst().entry().node();
+  }
+
+  private static List<Sample> series(Resource resource, List<Timed<Entry.ResourcesUsed>> samples) {
+    return samples.stream()
+        .flatMap(sample ->
+            Stream.ofNullable(sample.entry().amounts().get(resource))
+                .map(amount -> new Sample(sample.nanos(), amount)))
+        .toList();
+  }
+
   /// Finds an amount that has doubled without leveling off. Minima ignore garbage that is collected
   /// later.
+  ///
+  /// @param firstProcess the samples of the node's first process. A restarted node grows while it
+  ///   starts up, so growth counts only from the least that this process has used
   private static Optional<Trend> growth(
-      Resource resource, List<Timed<Entry.ResourcesUsed>> samples) {
-    List<Sample> series =
-        samples.stream()
-            .flatMap(sample ->
-                Stream.ofNullable(sample.entry().amounts().get(resource))
-                    .map(amount -> new Sample(sample.nanos(), amount)))
-            .toList();
+      Resource resource,
+      List<Timed<Entry.ResourcesUsed>> samples,
+      List<Timed<Entry.ResourcesUsed>> firstProcess) {
+    List<Sample> series = series(resource, samples);
     if (series.size() < MIN_SAMPLES) {
       return Optional.empty();
     }
@@ -70,9 +86,11 @@ public record Trend(String subject, String remark) {
                     Comparator.comparingLong(Sample::amount)))
             .toList();
     long[] minima = lowest.stream().mapToLong(Sample::amount).toArray();
-    long growth = minima[PARTS - 1] - minima[0];
+    long usual = series(resource, firstProcess).stream().mapToLong(Sample::amount).min().orElse(0);
+    long baseline = Math.max(usual, minima[0]);
+    long growth = minima[PARTS - 1] - baseline;
     long noise = resource == Resource.DESCRIPTORS ? 50 : 16 << 20;
-    if (growth < Math.max(noise, minima[0])
+    if (growth < Math.max(noise, baseline)
         || IntStream.range(1, PARTS)
             .anyMatch(part -> minima[part] - minima[part - 1] < growth / (2 * PARTS))) {
       return Optional.empty();
@@ -82,7 +100,7 @@ public record Trend(String subject, String remark) {
             resource.name(),
             "%s grew steadily from %s at %s to %s at %s"
                 .formatted(
-                    samples.getFirst().entry().node(),
+                    node(samples),
                     resource.describe(lowest.getFirst().amount()),
                     Timed.seconds(lowest.getFirst().nanos()),
                     resource.describe(lowest.getLast().amount()),

@@ -492,19 +492,23 @@ final class LivenessTest {
   @ParameterizedTest
   @CsvSource({"1000, 1", "100, 0"})
   void remarksOnGrowthUnlessItLevelsOff(long limit, int remarks) {
-    until(
-        20,
-        () ->
-            run.record(
-                new Entry.ResourcesUsed(
-                    "n1",
-                    7,
-                    new TreeMap<>(
-                        Map.of(
-                            Resource.DESCRIPTORS,
-                            Math.min(limit, 20 * run.nanos() / RunScript.SECOND))))));
+    until(20, () -> useDescriptors(7, Math.min(limit, 20 * run.nanos() / RunScript.SECOND)));
 
     assertThat(Trend.of(run.recorder().toRecord())).hasSize(remarks);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400, 0", "100, 1"})
+  void aRestartedNodeMayGrowBackToItsUsualSizeButNotFarBeyond(long usual, int remarks) {
+    until(5, () -> useDescriptors(7, usual));
+    until(25, () -> useDescriptors(8, 20 * (run.nanos() / RunScript.SECOND - 4)));
+
+    assertThat(Trend.of(run.recorder().toRecord())).hasSize(remarks);
+  }
+
+  private void useDescriptors(long process, long count) {
+    run.record(
+        new Entry.ResourcesUsed("n1", process, new TreeMap<>(Map.of(Resource.DESCRIPTORS, count))));
   }
 
   @Test
@@ -513,8 +517,7 @@ final class LivenessTest {
         21,
         () -> {
           long second = run.nanos() / RunScript.SECOND;
-          Map<Resource, Long> used = Map.of(Resource.DESCRIPTORS, second == 1 ? 900 : 20 * second);
-          run.record(new Entry.ResourcesUsed("n1", 7, new TreeMap<>(used)));
+          useDescriptors(7, second == 1 ? 900 : 20 * second);
         });
 
     assertThat(Trend.of(run.recorder().toRecord()).getFirst().remark())
