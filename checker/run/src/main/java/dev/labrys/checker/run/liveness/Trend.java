@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +46,9 @@ public record Trend(String subject, String remark) {
     List<Trend> trends = new ArrayList<>(slowdown(record).stream().toList());
     for (Resource resource : Resource.values()) {
       processes.stream()
-          .flatMap(samples -> growth(resource, samples, firstProcesses.get(node(samples))).stream())
+          .flatMap(samples ->
+              growth(resource, samples, Objects.requireNonNull(firstProcesses.get(node(samples))))
+                  .stream())
           .findFirst()
           .ifPresent(trends::add);
     }
