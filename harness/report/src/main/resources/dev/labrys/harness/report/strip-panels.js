@@ -106,6 +106,8 @@ class WindowPanel {
 
 const CHARS_PER_LANE = 150;
 const MAX_FAULT_LANES = 12;
+/** The share of a lane to which a label is cut, unless its fault is wider. A longer one would hide the other faults. */
+const MAX_LABEL_SHARE = 0.4;
 
 /** Shows the names of faults, above the panels that they shade. */
 class FaultPanel {
@@ -114,7 +116,7 @@ class FaultPanel {
     const distinct = new Map(model.faults.filter((fault) => fault.wasActive).map((fault) => [[fault.text, fault.from, fault.to].join(), fault]));
     // A lane also has room for each label, which may be longer than its fault.
     const spans = [...distinct.values()].map((fault) => {
-      const length = (model.end * (fault.text.length + 3)) / CHARS_PER_LANE;
+      const length = model.end * Math.min(MAX_LABEL_SHARE, (fault.text.length + 3) / CHARS_PER_LANE);
       return { fault, from: Math.min(fault.from, model.end - length), to: Math.max(fault.to, fault.from + length) };
     });
     const { placed, count } = packLanes(spans, MAX_FAULT_LANES);
@@ -137,12 +139,13 @@ class FaultPanel {
         ctx.fillStyle = palette.faultEdge;
         ctx.fillRect(left, y, right - left, 2.5);
         ctx.font = "600 11px " + palette.sans;
-        const width = ctx.measureText(fault.text).width;
+        const space = Math.max(right - left, MAX_LABEL_SHARE * (board.width - GUTTER) - 12);
+        const width = Math.min(ctx.measureText(fault.text).width, space);
         const x = Math.max(taken[lane] ?? GUTTER, Math.min(left + 2, board.width - width - 2));
         // A label that would be pushed off its fault appears when the reader zooms in.
         if (x > left + 2 && x + width > right) continue;
         taken[lane] = x + width + 6;
-        inside(board, fault.text, x, y + STRIP / 2 + 1.5, board.width - x, palette.faultInk, "600 ");
+        inside(board, fault.text, x, y + STRIP / 2 + 1.5, Math.min(space, board.width - x), palette.faultInk, "600 ");
       }
       ctx.fillStyle = palette.faultEdge;
       for (const { from } of this.misses) {
