@@ -70,8 +70,8 @@ public record Trend(String subject, String remark) {
   /// Finds an amount that has doubled without leveling off. Minima ignore garbage that is collected
   /// later.
   ///
-  /// @param firstProcess the samples of the node's first process. A restarted node grows while it
-  ///   starts up, so growth counts only from the least that this process has used
+  /// @param firstProcess the samples of the node's first process. Their minimum is a lower bound
+  ///   for the baseline, so that the warm-up after a restart is not reported as growth
   private static Optional<Trend> growth(
       Resource resource,
       List<Timed<Entry.ResourcesUsed>> samples,
@@ -89,8 +89,9 @@ public record Trend(String subject, String remark) {
                     Comparator.comparingLong(Sample::amount)))
             .toList();
     long[] minima = lowest.stream().mapToLong(Sample::amount).toArray();
-    long usual = series(resource, firstProcess).stream().mapToLong(Sample::amount).min().orElse(0);
-    long baseline = Math.max(usual, minima[0]);
+    long firstMinimum =
+        series(resource, firstProcess).stream().mapToLong(Sample::amount).min().orElse(0);
+    long baseline = Math.max(firstMinimum, minima[0]);
     long growth = minima[PARTS - 1] - baseline;
     long noise = resource == Resource.DESCRIPTORS ? 50 : 16 << 20;
     if (growth < Math.max(noise, baseline)

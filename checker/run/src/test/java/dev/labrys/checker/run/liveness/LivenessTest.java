@@ -499,8 +499,8 @@ final class LivenessTest {
 
   @ParameterizedTest
   @CsvSource({"400, 0", "100, 1"})
-  void aRestartedNodeMayGrowBackToItsUsualSizeButNotFarBeyond(long usual, int remarks) {
-    until(5, () -> useDescriptors(7, usual));
+  void measuresGrowthAfterARestartAgainstTheFirstProcess(long beforeRestart, int remarks) {
+    until(5, () -> useDescriptors(7, beforeRestart));
     until(25, () -> useDescriptors(8, 20 * (run.nanos() / RunScript.SECOND - 4)));
 
     assertThat(Trend.of(run.recorder().toRecord())).hasSize(remarks);
