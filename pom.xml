@@ -712,7 +712,6 @@
       <id>examples</id>
       <modules>
         <module>examples/counter</module>
-        <module>examples/cluster</module>
       </modules>
     </profile>
     <profile>

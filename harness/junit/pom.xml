@@ -9,7 +9,7 @@
   </parent>
   <artifactId>labrys-junit</artifactId>
   <name>${project.artifactId}</name>
-  <description>JUnit assertions for histories, and an extension that provides clusters with clients and faults.</description>
+  <description>JUnit assertions for histories.</description>
   <properties>
     <!-- Users of the assertions may still be on Java 21. -->
     <maven.compiler.release>21</maven.compiler.release>
@@ -32,24 +32,8 @@
       <artifactId>opentest4j</artifactId>
     </dependency>
     <dependency>
-      <!-- Only @RaftCluster needs this and the next one. -->
-      <groupId>dev.labrys</groupId>
-      <artifactId>labrys-harness</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-testkit</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

@@ -2,7 +2,6 @@ package dev.labrys.harness.experiment;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -39,15 +38,6 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
 
   /// The reason reported for a run that the user stopped.
   static final String ENDED_EARLY = "the run was stopped early";
-
-  /// Returns the plan of a run, which is empty if its faults are injected manually.
-  ///
-  /// @throws UnsupportedOperationException if the cluster does not support a requested fault
-  static FaultPlan of(RunContext context, Cluster cluster) {
-    return context.manual().isPresent()
-        ? new FaultPlan(Plan.NONE, List.of(), false)
-        : of(context.experiment(), cluster.capabilities());
-  }
 
   /// Returns the plan of `experiment`.
   ///

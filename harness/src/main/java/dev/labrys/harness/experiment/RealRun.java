@@ -85,7 +85,7 @@ final class RealRun {
     StartedCluster started = start();
     openCluster.set(started);
     try (Closeable _ = this::cleanUp) {
-      FaultPlan plan = FaultPlan.of(context, started.cluster());
+      FaultPlan plan = FaultPlan.of(experiment, started.cluster().capabilities());
       if (context.isStopped()) {
         throw new InterruptedIOException("the run was stopped before it started");
       }

@@ -22,7 +22,6 @@ import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
-import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
@@ -73,15 +72,15 @@ public final class Run {
   private volatile Optional<RunResult> result = Optional.empty();
   private Optional<RunTrace> trace = Optional.empty();
 
-  Run(Experiment experiment, RunFolder folder, Drivers drivers, Optional<ManualRun> manual) {
-    this.context = new RunContext(experiment, manual);
+  private Run(Experiment experiment, RunFolder folder, Drivers drivers) {
+    this.context = new RunContext(experiment);
     this.folder = folder;
     this.driver = drivers.of(experiment.cluster());
   }
 
   /// Creates a run of `experiment`.
   public static Run of(Experiment experiment, RunFolder folder, Drivers drivers) {
-    return new Run(experiment, folder, drivers, Optional.empty());
+    return new Run(experiment, folder, drivers);
   }
 
   /// Checks that an experiment is valid and supported on this machine, without starting anything.
@@ -175,13 +174,7 @@ public final class Run {
         case RealDriver real -> watchdog.perform(new RealRun(context, folder, real, live));
         case SimulationDriver _ -> simulate(live);
       }
-      if (context.manual().isPresent()) {
-        // Store the injected faults as a plan, so that the run can be replayed.
-        write(
-            experiment.playing(
-                context.manual().get().plan(RunRecord.read(folder.files()).events().faults()),
-                progress.snapshot().loadNanos()));
-      }
+
       if (!keepsData) {
         folder.deleteNodeData();
       }
@@ -263,9 +256,6 @@ public final class Run {
     /// How often [#injectMissing] tries each kind of fault.
     private static final int MAX_INJECTIONS = 3;
 
-    /// The minimum quiet period of a run whose faults are injected manually.
-    private static final long MANUAL_QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     private final RunContext context;
     private final Cluster cluster;
     private final List<NodeId> nodes;
@@ -341,9 +331,7 @@ public final class Run {
         remarkOnWorkload();
         experiment.cluster().exclusions().forEach(text -> recorder.record(new Entry.Remark(text)));
         plan.omitted().forEach(remark -> recorder.record(new Entry.Remark(remark)));
-        if (context.manual().isPresent()) {
-          recorder.record(new Entry.Remark("the faults were injected manually"));
-        }
+
         clients = connect(connector);
         try (clients) {
           recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
@@ -425,21 +413,20 @@ public final class Run {
         recorder.record(new Entry.MinorityLossPlanned());
       }
       probe.attachTo(clients);
-      timeline.at(0, () -> startFaults(plan));
+      timeline.at(0, () -> nemesis.play(plan, seed, progress::completed, this::onPlanFinished));
       CompletableFuture<Void> load =
           clients.run(experiment.paced(context.workload().load()), seed.stream("workload"));
       BooleanSupplier shouldStop = () -> context.isStopped() || load.isDone();
       // On a busy host, the last step of a plan may run late.
       long graceNanos = plan.ending().isOpen() ? 0 : recorder.events().setup().recoveryNanos();
-      BooleanSupplier isFinished = () -> context.manual().filter(ManualRun::isOver).isPresent();
+
       await(() ->
           shouldStop.getAsBoolean()
-              || isFinished.getAsBoolean()
               || isPlanFinished
               || timeline.nowNanos()
                   >= experiment.quietNanos() + graceNanos + nemesis.unforeseenNanos());
       if (!isPlanFinished) {
-        if (context.manual().isPresent() ? !isFinished.getAsBoolean() : !plan.ending().isOpen()) {
+        if (!plan.ending().isOpen()) {
           recorder.record(
               new Entry.Deviation(
                   context.isStopped() ? FaultPlan.ENDED_EARLY : FaultPlan.PLAN_UNFINISHED));
@@ -464,14 +451,6 @@ public final class Run {
       if (!plan.ending().permanent().isEmpty()) {
         // The record must show that those nodes are back before the audit ends.
         clock.advance(cluster.constraints().pollInterval().toNanos());
-      }
-    }
-
-    private void startFaults(Plan plan) {
-      if (context.manual().isPresent()) {
-        context.manual().get().begins(cluster, nemesis);
-      } else {
-        nemesis.play(plan, seed, progress::completed, this::onPlanFinished);
       }
     }
 
@@ -509,11 +488,9 @@ public final class Run {
         return;
       }
       long endNanos =
-          context.manual().isPresent()
-              ? quietStartNanos + MANUAL_QUIET_NANOS
-              : Math.max(
-                  experiment.load().time().toNanos(),
-                  quietStartNanos + FaultPlan.quietNanos(experiment));
+          Math.max(
+              experiment.load().time().toNanos(),
+              quietStartNanos + FaultPlan.quietNanos(experiment));
       await(() -> shouldStop.getAsBoolean() || timeline.nowNanos() >= endNanos || mayEndEarly());
       await(() -> {
         context.setConfirmingOutage(probe.holdsPlan());

@@ -30,7 +30,7 @@ public final class RunContext {
   private final Experiment experiment;
   private final WorkloadPlan workload;
   private final Progress progress = new Progress();
-  private final Optional<ManualRun> manual;
+
   private volatile boolean isConfirmingOutage;
   private volatile BooleanSupplier stopCondition = () -> false;
   private volatile boolean isCancelled;
@@ -38,22 +38,14 @@ public final class RunContext {
   private volatile boolean endsAtViolation;
 
   RunContext(Experiment experiment) {
-    this(experiment, Optional.empty());
-  }
 
-  RunContext(Experiment experiment, Optional<ManualRun> manual) {
     this.experiment = experiment;
-    this.manual = manual;
+
     this.workload = experiment.workload();
   }
 
   public Experiment experiment() {
     return experiment;
-  }
-
-  /// Returns the controller of a run whose faults are injected manually.
-  public Optional<ManualRun> manual() {
-    return manual;
   }
 
   WorkloadPlan workload() {
@@ -77,9 +69,7 @@ public final class RunContext {
   }
 
   private Setup.FaultSource faultSource() {
-    if (manual.isPresent()) {
-      return Setup.FaultSource.MANUAL;
-    }
+
     if (!experiment.nemesis().isAny()) {
       return Setup.FaultSource.NONE;
     }

@@ -314,7 +314,7 @@ public final class SimulatedRun {
 
   private void run(Simulation simulation, SimCluster cluster, RunRecorder recorder)
       throws IOException, InterruptedException {
-    FaultPlan plan = FaultPlan.of(context, cluster);
+    FaultPlan plan = FaultPlan.of(context.experiment(), cluster.capabilities());
     PendingRequests requests =
         new PendingRequests(
             simulation, recorder, recorder.events().setup().promises(Tolerance.IDLE_PERIODS));
@@ -349,7 +349,7 @@ public final class SimulatedRun {
       }
     });
     try (ServerCluster cluster = new ServerCluster(simulation, hardware, servers)) {
-      FaultPlan plan = FaultPlan.of(context, cluster);
+      FaultPlan plan = FaultPlan.of(context.experiment(), cluster.capabilities());
       if (!cluster.awaitsStarts()
           || plan.plan().initialFaults().stream()
               .anyMatch(fault -> fault.kind() == FaultKind.CRASH_POINT)) {
@@ -403,15 +403,7 @@ public final class SimulatedRun {
 
   private Run.Phases phases(
       Simulation simulation, Cluster cluster, Timeline timeline, RunRecorder recorder) {
-    return new Run.Phases(
-            context,
-            cluster,
-            timeline,
-            recorder,
-            nanos -> {
-              context.manual().ifPresent(manual -> manual.awaitTurn(nanos));
-              simulation.run(nanos);
-            })
+    return new Run.Phases(context, cluster, timeline, recorder, simulation::run)
         .onProbed(probe -> {
           // The steps of a library are cheap, so it gets the time to recover late.
           if (system instanceof ServerSystem || probe.isStuck()) {

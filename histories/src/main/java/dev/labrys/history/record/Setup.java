@@ -61,8 +61,6 @@ public record Setup(
     NONE,
     NEMESIS,
     /// The plan is about followers: none of its faults is meant to cause an election.
-    NEMESIS_SPARING_LEADER,
-    /// A test injects faults one at a time, and may deliberately avoid the leader.
-    MANUAL
+    NEMESIS_SPARING_LEADER
   }
 }

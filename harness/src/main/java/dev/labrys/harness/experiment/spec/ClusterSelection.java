@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// A cluster as a user selects it: on the command line, in a suite or in `@RaftCluster`.
+/// A cluster as a user selects it: on the command line or in a suite.
 ///
 /// @param directory the base of relative paths
 /// @param system a built-in system, or the path of a system file, a cluster file or the MIT labs
@@ -38,7 +38,7 @@ public record ClusterSelection(
     LinkPlan links,
     String image,
     List<JavaCode> java) {
-  /// The names of the fields, which are also those of the options and the annotation's elements.
+  /// The names of the fields, which are also those of the options.
   public static final Set<String> FIELDS =
       Set.of("system", "deploy", "nodes", "set", "links", "image", "java");
 

@@ -6,7 +6,6 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Tuning;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.Plan;
-import dev.labrys.nemesis.TimedFault;
 import dev.labrys.workload.Generator;
 import dev.labrys.workload.Pace;
 import dev.labrys.workload.WorkloadPlan;
@@ -150,20 +149,6 @@ public record Experiment(
       time = time.plusSeconds(1);
     }
     return time;
-  }
-
-  /// Returns a copy that executes a timed `plan`, with a duration long enough to complete it.
-  ///
-  /// @param minNanos the minimum duration
-  public Experiment playing(Plan plan, long minNanos) {
-    long end = 0;
-    for (TimedFault fault : plan.timedFaults()) {
-      end = Math.max(end, fault.endNanos() == Plan.NEVER ? fault.startNanos() : fault.endNanos());
-    }
-    long recovery = nemesis.recovery().toNanos();
-    long quiet = Math.max(end / 4, recovery + recovery / 5);
-    Duration time = Duration.ofNanos(Math.max(minNanos, end + quiet)).plusSeconds(1);
-    return toBuilder().time(time).plan(plan).build();
   }
 
   /// Returns the workload, as the cluster runs it.

@@ -303,19 +303,6 @@ final class LayeringTest {
                   "nemesis.toxiproxy",
                   "harness.report",
                   "com.fasterxml.jackson.."),
-              may(
-                  "harness.junit.cluster",
-                  "harness.systemfile",
-                  "harness.junit",
-                  "history",
-                  "checker",
-                  "cluster",
-                  "cluster.process",
-                  "nemesis",
-                  "harness.report",
-                  "harness.experiment",
-                  "org.junit..",
-                  "org.opentest4j"),
               may("harness.junit", "history", "checker", "harness.report", "org.opentest4j"),
               may("harness.report", "history", "checker", "com.fasterxml.jackson.core..")));
 

@@ -47,13 +47,8 @@ public final class CoverageCheck {
             .flatMap(spec -> check.checkOperations(spec.model()).stream())
             .findFirst()
             .or(check::checkFeatures);
-    boolean hasFaults =
-        switch (record.setup().faultSource()) {
-          case NONE -> false;
-          case NEMESIS, NEMESIS_SPARING_LEADER -> true;
-          case MANUAL -> !record.events().faults().isEmpty();
-        };
-    return hasFaults
+
+    return record.setup().faultSource() != Setup.FaultSource.NONE
         ? List.of(
             operations.orElseGet(check::checkFailover),
             new FaultLeaks(record)
