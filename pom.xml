@@ -79,6 +79,7 @@
     <version.snakeyaml-engine>3.2</version.snakeyaml-engine>
     <version.toxiproxy-java>2.1.11</version.toxiproxy-java>
     <version.mima>2.4.36</version.mima>
+    <version.fabric8>7.9.0</version.fabric8>
     <version.maven>3.9.11</version.maven>
     <version.gson>2.13.1</version.gson>
     <version.testcontainers>2.0.5</version.testcontainers>
@@ -239,6 +240,28 @@
         <groupId>org.codehaus.plexus</groupId>
         <artifactId>plexus-utils</artifactId>
         <version>3.6.0</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-client</artifactId>
+        <version>${version.fabric8}</version>
+        <exclusions>
+          <exclusion>
+            <!-- The HTTP client of the JDK replaces it. -->
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-httpclient-vertx</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-httpclient-jdk</artifactId>
+        <version>${version.fabric8}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>1.28.0</version>
       </dependency>
       <dependency>
         <groupId>commons-codec</groupId>

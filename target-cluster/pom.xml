@@ -9,7 +9,7 @@
   </parent>
   <artifactId>labrys-target-cluster</artifactId>
   <name>${project.artifactId}</name>
-  <description>Clusters of processes and containers, with link proxies and machine faults.</description>
+  <description>Clusters of processes, containers and pods, their hosts, and the faults that those inject.</description>
   <properties>
     <!-- These tests spend most of their time waiting for elections. -->
     <test.classes-at-once>3</test.classes-at-once>
@@ -46,6 +46,19 @@
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jdk8</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-httpclient-jdk</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
     </dependency>
     <dependency>
       <groupId>commons-codec</groupId>

@@ -6,6 +6,8 @@ import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultPhase;
+import java.io.Closeable;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +19,9 @@ import java.util.stream.Collectors;
 /// Injects and heals the commands that a system declares. They are not part of the [DesiredState],
 /// because running one twice may not be the same as running it once.
 ///
-/// A command has its own lane, so that its node can be killed while it runs. All methods run on the
-/// timeline's thread.
+/// A command has its own lane, so that its node can be killed while it runs. On a node that a fault
+/// keeps down, it takes the lane of that node instead, so that it runs after the kill and before
+/// the restart. All methods run on the timeline's thread.
 final class CommandFaults {
   /// The time after an attempt to undo a command, in which a node that was already crashing exits.
   private static final long SETTLE_NANOS = 500_000_000;
@@ -38,6 +41,13 @@ final class CommandFaults {
     private final Fault fault;
     private final NodeId node;
     private final Runbook.Command command;
+
+    /// The injection of a fault in Java, which knows how to heal it.
+    private Optional<UserInjection> injection = Optional.empty();
+
+    private volatile Optional<Closeable> safeguard = Optional.empty();
+    private boolean isNodeHalted;
+    private boolean isUndone;
     private boolean isRunning = true;
     private boolean wasRefused;
     private boolean isEnding;
@@ -71,7 +81,11 @@ final class CommandFaults {
   void begin(int entry, Fault resolved, TargetResolver random) throws MissedException {
     Runbook.Command command = draw(resolved.get(FaultOption.NAME), random);
     Active next = new Active(entry, resolved.with(FaultOption.NAME, command.declared()), command);
-    if (!reconciler.shouldServe(next.node)) {
+    next.isNodeHalted = !reconciler.shouldServe(next.node);
+    // Only a real host can run a command for a node that does not serve.
+    if (next.isNodeHalted
+        && !(command.task() instanceof Runbook.CommandLine
+            && cluster instanceof Cluster.Monitored)) {
       throw new MissedException(next.node + " is down, paused or not a member");
     }
     if (active.values().stream().anyMatch(other -> other.fault.equals(next.fault))) {
@@ -83,7 +97,37 @@ final class CommandFaults {
         .declared()
         .crashMessage()
         .ifPresent(text -> nemesis.record(new Entry.CrashArmed(entry, text)));
-    perform(next, command.task(), failure -> afterCommand(next, failure));
+    next.injection =
+        command.code().map(_ -> new UserInjection(nemesis, cluster, command.declared(), next.node));
+    perform(next, node -> inject(next, node), failure -> afterCommand(next, failure));
+  }
+
+  private void inject(Active own, Runbook.Node node) throws IOException {
+    try {
+      own.safeguard =
+          cluster instanceof Cluster.Monitored
+              ? Optional.of(node.safeguard(own.command))
+              : Optional.empty();
+    } catch (IOException e) {
+      throw new Runbook.RefusedException(e);
+    }
+    if (own.injection.isPresent()) {
+      own.command.code().orElseThrow().inject(own.injection.get());
+    } else {
+      perform(cluster, own.command.declared(), own.node, () -> own.command.task().perform(node));
+    }
+  }
+
+  /// Performs a step of a command on a node, and has the cluster keep track of the damage that it
+  /// declares.
+  static void perform(
+      Cluster cluster, Runbook.Declaration declared, NodeId node, Timeline.Work step)
+      throws IOException {
+    if (declared.damage().isPresent() && cluster instanceof Cluster.Storage storage) {
+      storage.damage(node, declared.damage().get(), step);
+    } else {
+      step.perform();
+    }
   }
 
   /// Draws one of the commands that `name` selects. It draws a family first, because a family with
@@ -104,8 +148,8 @@ final class CommandFaults {
 
   private void perform(Active own, Runbook.Task task, Consumer<Optional<Exception>> onDone) {
     timeline.perform(
-        "%s on %s".formatted(own.command.declared(), own.node),
-        Reconciler.TIMEOUT + timeoutNanos(),
+        own.isNodeHalted ? own.node.name() : "%s on %s".formatted(own.command.declared(), own.node),
+        Reconciler.TIMEOUT + timeoutNanos() + cluster.constraints().maxRestartDelay().toNanos(),
         () -> task.perform(cluster.as(Cluster.Operated.class).access(own.node)),
         onDone);
   }
@@ -145,13 +189,38 @@ final class CommandFaults {
   /// Returns whether a command is running or being healed, and does not wait for another fault.
   boolean isBusy() {
     return active.values().stream()
-        .anyMatch(own -> (own.isRunning || own.isEnding) && reconciler.shouldServe(own.node));
+        .anyMatch(own ->
+            (own.isRunning || own.isEnding)
+                && (own.injection.isPresent() || reconciler.shouldServe(own.node)));
+  }
+
+  /// Returns the commands that have begun, and have not been healed.
+  List<Fault> active() {
+    return active.values().stream().map(own -> own.fault).toList();
+  }
+
+  boolean isInForce() {
+    return active.values().stream().anyMatch(own -> !own.isEnding);
   }
 
   private void heal(Active own) {
     own.isEnding = true;
     report(own, FaultPhase.HEALING, Optional.empty());
-    undo(own);
+    if (own.isNodeHalted || own.injection.isPresent()) {
+      // The node may be down because of this very fault, or may need the undo to start.
+      perform(own, node -> undo(own, node), _ -> undo(own));
+    } else {
+      undo(own);
+    }
+  }
+
+  private static void undo(Active own, Runbook.Node node) throws IOException {
+    if (own.injection.isPresent()) {
+      own.injection.get().heal();
+    } else if (own.command.undo().isPresent() && !own.isUndone) {
+      own.command.undo().get().perform(node);
+      own.isUndone = own.isNodeHalted;
+    }
   }
 
   /// Undoes a command, and restarts its node if it has exited. Either step may need the other: a
@@ -164,7 +233,7 @@ final class CommandFaults {
     long fromNanos = timeline.nowNanos();
     perform(
         own,
-        own.command.undo().orElse(_ -> {}),
+        node -> undo(own, node),
         undone ->
             later(() ->
                 reconciler.revive(
@@ -194,6 +263,10 @@ final class CommandFaults {
 
   private void finish(Active own, Optional<Exception> failure) {
     active.remove(own.entry);
+    if (failure.isEmpty()) {
+      // Otherwise, the host undoes the command once more when the run ends.
+      own.safeguard.ifPresent(safeguard -> perform(own, _ -> safeguard.close(), _ -> {}));
+    }
     report(own, failure.isPresent() ? FaultPhase.FAILED : FaultPhase.HEALED, failure);
   }
 

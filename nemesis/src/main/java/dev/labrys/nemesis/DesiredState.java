@@ -51,7 +51,8 @@ record DesiredState(
     PAUSED,
     STOPPED,
     KILLED,
-    POWERED_OFF
+    POWERED_OFF,
+    DELETED
   }
 
   DesiredState {

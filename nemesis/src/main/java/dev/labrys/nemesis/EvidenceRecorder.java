@@ -26,19 +26,15 @@ final class EvidenceRecorder {
 
   /// Records that `node` is about to run.
   void beforeStart(NodeId node) {
-    if (cluster.constraints().observesProcesses()) {
-      record(node, NodeState.RUNNING);
-    }
+    record(node, NodeState.RUNNING);
   }
 
   /// Records the actual state of `node` after an attempt to stop or pause it.
   void afterHalt(NodeId node) throws IOException {
-    if (cluster.constraints().observesProcesses()) {
-      try {
-        record(node, cluster.state(node));
-      } catch (UncheckedIOException e) {
-        throw e.getCause();
-      }
+    try {
+      record(node, cluster.state(node));
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
     }
   }
 

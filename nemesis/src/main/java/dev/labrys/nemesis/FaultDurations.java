@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Counts the duration of a fault from the time at which it is in force, by delaying its healing
 /// for as long as its start and its injection were late. All methods run on the timeline's thread.
@@ -13,7 +14,7 @@ final class FaultDurations {
   private final Timeline timeline;
   private final Map<Integer, Injection> injections = new HashMap<>();
   private final PlanClock clock;
-  private int delayed;
+  private final AtomicInteger delayed = new AtomicInteger();
 
   private record Injection(long startNanos, CompletableFuture<Long> endNanos) {}
 
@@ -50,7 +51,7 @@ final class FaultDurations {
       heal.run();
       return;
     }
-    delayed++;
+    delayed.incrementAndGet();
     var _ =
         injection
             .endNanos()
@@ -58,14 +59,14 @@ final class FaultDurations {
                 clock.whenReleased(
                     activeNanos + nowNanos - injection.startNanos(),
                     () -> {
-                      delayed--;
+                      delayed.decrementAndGet();
                       injections.remove(entry);
                       heal.run();
                     }));
   }
 
-  /// Returns whether a fault has outlasted its planned end.
+  /// Returns whether a fault has outlasted its planned end. This method is thread-safe.
   boolean isDelaying() {
-    return delayed > 0;
+    return delayed.get() > 0;
   }
 }

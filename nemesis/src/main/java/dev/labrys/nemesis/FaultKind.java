@@ -190,10 +190,18 @@ public enum FaultKind {
   STOP(
       define("Shuts the target down gracefully, and restarts it when the fault is healed")
           .targets(LEADER, ONE, ALL)
-          .needs(Capability.KILL)
+          .needs(Capability.STOP)
           .effects(FaultEffect.STOPS_PROCESS, FaultEffect.MAY_DEPOSE_LEADER)
           .process(ProcessState.STOPPED)
           .phrases("%s is stopped", "%s restarts")),
+  DELETE_POD(
+      define("Deletes the target's pod, which Kubernetes then replaces")
+          .targets(LEADER, ONE)
+          .needs(Capability.DELETE_PODS)
+          .effects(FaultEffect.STOPS_PROCESS, FaultEffect.MAY_DEPOSE_LEADER)
+          .process(ProcessState.DELETED)
+          .phrases("the pod of %s is deleted", "%s runs in a new pod")),
+
   PAUSE(
       define("Suspends the target's process")
           .targets(LEADER, LEADER, ONE, MINORITY, MAJORITY, ALL)

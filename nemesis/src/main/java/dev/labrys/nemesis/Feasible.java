@@ -2,11 +2,14 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Hazard;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.history.Seed;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -48,6 +51,31 @@ public record Feasible(List<RandomFaults> faults, List<Unsupported> unsupported)
   /// Returns these faults without those that `system` does not tolerate.
   public Feasible toleratedBy(String system, Set<Hazard> notTolerated) {
     return filter(fault -> fault.avoids(notTolerated), _ -> system + " does not tolerate it");
+  }
+
+  /// Returns these faults without those that would take the majority of `nodes` by themselves. A
+  /// selection counts as unsupported only if none of its faults is left.
+  public Feasible sparingMajority(List<NodeId> nodes, String reason) {
+    Feasible sparing = filter(fault -> sparesMajority(fault, nodes), _ -> reason);
+    List<Unsupported> excluded = new ArrayList<>(unsupported);
+    faults.stream()
+        .filter(kind -> kind.faults().stream().noneMatch(fault -> sparesMajority(fault, nodes)))
+        .forEach(kind -> excluded.add(new Unsupported(kind.name(), reason)));
+    return new Feasible(sparing.faults, excluded);
+  }
+
+  /// Tries a fault on some nodes. A target within a role or a group is known only when the fault
+  /// begins.
+  private static boolean sparesMajority(Fault fault, List<NodeId> nodes) {
+    try {
+      Fault resolved =
+          new TargetResolver(nodes, new Seed(0).stream("trial"))
+              .resolve(fault, Optional.of(nodes.getFirst()));
+      return resolved.kind().definition().state.isEmpty()
+          || DesiredState.of(nodes, List.of(resolved)).untouched(nodes) > nodes.size() / 2;
+    } catch (MissedException _) {
+      return true;
+    }
   }
 
   /// @param reason explains why a selection is not kept in full, given all its faults

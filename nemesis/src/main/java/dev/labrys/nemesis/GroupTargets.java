@@ -77,16 +77,18 @@ final class GroupTargets {
     leaders = found;
   }
 
-  /// Requires that `state` leaves a quorum of the cluster and of each group untouched.
-  void requireQuorums(DesiredState state) throws MissedException {
+  /// Requires that `state` leaves a quorum of the cluster and of each group untouched, among the
+  /// nodes that are `fit`.
+  void requireQuorums(DesiredState state, List<NodeId> fit) throws MissedException {
     int majority = cluster.constraints().minUntouched();
-    if (state.untouched(cluster.nodes()) < majority) {
+    if (state.untouched(fit) < majority) {
       throw new MissedException(
           "together with the other faults, it would leave fewer than %d healthy nodes"
               .formatted(majority));
     }
     for (Topology.Group group : all()) {
-      if (state.untouched(nodesOf(group)) < group.quorum()) {
+      if (state.untouched(nodesOf(group).stream().filter(fit::contains).toList())
+          < group.quorum()) {
         throw new MissedException(
             "%s would lose its quorum, which needs 'allow-majority-loss'".formatted(group.name()));
       }

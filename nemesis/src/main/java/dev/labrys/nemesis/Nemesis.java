@@ -9,8 +9,10 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultDescription;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.FaultPhase;
+import dev.labrys.history.record.Timed;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -77,6 +80,7 @@ public final class Nemesis {
   private final Reconciler reconciler;
   private final CommandFaults commands;
   private final Rollouts rollouts;
+  private final MajorityGuard guard;
   private final PlanClock clock;
   private final FaultDurations durations;
   private final AtomicInteger entries = new AtomicInteger();
@@ -88,13 +92,13 @@ public final class Nemesis {
   /// Faults whose healing failed.
   private final SortedMap<Integer, Fault> unhealed = new TreeMap<>();
 
-  /// The results that a plan, or callers of [#inject] and [#heal], wait for, by fault.
+  /// The results that a plan, or callers of [#inject], wait for, by fault.
   private final Map<Integer, Consumer<Incident>> awaited = new HashMap<>();
 
   /// Faults whose end time passed before they were injected.
   private final Set<Integer> cancelled = new HashSet<>();
 
-  private boolean isPlayed;
+  private volatile Optional<PlanRun> played = Optional.empty();
   private boolean isOver;
 
   private record Healing(Fault fault, long sinceNanos) {}
@@ -119,6 +123,9 @@ public final class Nemesis {
     this.adminLog = new AdminLog(timeline, recorder);
     this.reconciler =
         new Reconciler(cluster, nodes, timeline, new EvidenceRecorder(cluster, recorder), adminLog);
+    this.guard =
+        new MajorityGuard(
+            cluster, this.nodes, timeline, groups, this::unhealedFaults, this::healEarly);
     this.commands = new CommandFaults(this, cluster, timeline, reconciler);
     this.clock = new PlanClock(timeline);
     this.durations = new FaultDurations(timeline, clock);
@@ -134,14 +141,14 @@ public final class Nemesis {
   /// @throws IllegalArgumentException if the permanent faults leave no majority
   public void play(Plan plan, Seed seed, LongSupplier operations, Runnable onDone) {
     plan.ending().requireMajority(nodes.size());
-    if (isPlayed) {
+    if (played.isPresent()) {
       throw new IllegalStateException("a nemesis plays only one plan");
     }
-    isPlayed = true;
+    played = Optional.of(new PlanRun(plan, seed, new ClusterEnvironment(operations, onDone)));
     // Find out whether the nodes report their status before any fault makes them unresponsive.
     timeline.perform("probe status", Reconciler.TIMEOUT, leaders::find, _ -> {});
 
-    new PlanRun(plan, seed, new ClusterEnvironment(operations, onDone)).begin();
+    played.get().begin();
   }
 
   /// Plays a plan on the cluster.
@@ -169,6 +176,16 @@ public final class Nemesis {
               task.run();
             }
           });
+    }
+
+    @Override
+    public boolean allowsOverlap() {
+      return !guard.isActive();
+    }
+
+    @Override
+    public void whenReady(Runnable task) {
+      Nemesis.this.whenReady(task);
     }
 
     @Override
@@ -230,10 +247,24 @@ public final class Nemesis {
     }
   }
 
+  /// Holds the plan until a cluster that must keep its majority has recovered from earlier faults.
+  private void whenReady(Runnable task) {
+    if (guard.isActive()) {
+      long deadline = timeline.nowNanos() + guard.maxWaitNanos();
+      clock.at(
+          clock.nowNanos(),
+          () -> !isOver && timeline.nowNanos() < deadline && (isHealing() || guard.isRecovering()),
+          task);
+    } else {
+      task.run();
+    }
+  }
+
   /// Returns whether any fault is still being healed. Membership changes don't count, because they
   /// may need later steps of the plan to complete.
   private boolean isHealing() {
     return durations.isDelaying()
+        || (guard.isActive() && commands.isBusy())
         || healing.values().stream().anyMatch(each -> !each.fault().changesMembers());
   }
 
@@ -242,27 +273,41 @@ public final class Nemesis {
         fault.needs().stream()
             .flatMap(need -> cluster.capabilities().unsupportedReason(need).stream())
             .toList();
+    boolean needsSearch = fault.needsLeader() || groups.needsRefresh(fault);
     if (!unsupported.isEmpty()) {
       report(entry, FaultPhase.MISSED, fault, String.join("; ", unsupported));
-    } else if (fault.needsLeader() || groups.needsRefresh(fault)) {
+    } else if (needsSearch || guard.isActive()) {
       // No other node can stand in for the leader in a transfer.
       boolean asksLeader = fault.needs().contains(Capability.TRANSFER_LEADERSHIP);
       AtomicReference<Optional<NodeId>> leader = new AtomicReference<>(Optional.empty());
+      List<NodeId> asked = guard.isActive() ? guard.reachable() : List.of();
+      Map<NodeId, String> unfit = new ConcurrentSkipListMap<>();
       timeline.perform(
           "find leader",
           Reconciler.TIMEOUT,
-          () -> leader.set(leaders.find()),
-          _ ->
-              begin(
-                  entry,
-                  fault,
-                  asksLeader ? leader.get() : leaders.choose(leader.get(), inForce.isEmpty())));
+          () -> {
+            leader.set(needsSearch ? leaders.find() : Optional.empty());
+            unfit.putAll(asked.isEmpty() ? Map.of() : guard.findUnfit(asked));
+          },
+          failure -> {
+            failure.ifPresent(
+                _ -> asked.forEach(node -> unfit.put(node, node + " could not be asked")));
+            resolve(
+                entry,
+                fault,
+                asksLeader || !needsSearch
+                    ? leader.get()
+                    : leaders.choose(leader.get(), inForce.isEmpty()),
+                unfit);
+          });
     } else {
-      begin(entry, fault, Optional.empty());
+      resolve(entry, fault, Optional.empty(), Map.of());
     }
   }
 
-  private void begin(int entry, Fault planned, Optional<NodeId> leader) {
+  /// @param unfit the nodes that the [MajorityGuard] has just found wanting, with the reasons
+  private void resolve(
+      int entry, Fault planned, Optional<NodeId> leader, Map<NodeId, String> unfit) {
     if (isOver || cancelled.remove(entry)) {
       report(entry, FaultPhase.MISSED, planned, "skipped: its end time had passed");
       return;
@@ -275,6 +320,7 @@ public final class Nemesis {
               "there is no node %s; the nodes are %s".formatted(named, cluster.nodes()));
         }
       }
+      guard.admit(fault, unfit);
       if (fault.has(FaultEffect.RUNS_COMMAND)) {
         commands.begin(entry, fault, targets);
       } else if (fault.has(FaultEffect.CHANGES_VERSION)) {
@@ -315,10 +361,12 @@ public final class Nemesis {
   void injectAndHeal(int entry, Fault fault, Consumer<List<String>> onDone) {
     inForce.put(entry, fault);
     report(entry, FaultPhase.BEGINS, fault, "");
-    reconcile(failures -> {
-      afterInjection(entry, fault, failures);
-      beginHealing(entry, onDone);
-    });
+    reconcile(
+        fault,
+        failures -> {
+          afterInjection(entry, fault, failures);
+          beginHealing(entry, onDone);
+        });
   }
 
   /// Injects an instantaneous fault. If the cluster rejects it, it counts as missed and not as
@@ -363,12 +411,10 @@ public final class Nemesis {
     if (combined.members().isEmpty()) {
       throw new MissedException("no member would be left");
     }
-    if (cluster.constraints().minUntouched() > 0) {
-      requireQuorums(all);
-    }
+
     inForce.put(entry, fault);
     report(entry, FaultPhase.BEGINS, fault, "");
-    reconcile(failures -> afterInjection(entry, fault, failures));
+    reconcile(fault, failures -> afterInjection(entry, fault, failures));
   }
 
   /// Returns whether `fault` would have to wait until one of its nodes has been restarted.
@@ -388,12 +434,27 @@ public final class Nemesis {
             other.kind() == fault.kind() && !Collections.disjoint(other.nodes(), fault.nodes()));
   }
 
-  /// Requires enough nodes that are affected neither by `faults` nor by those not fully healed.
-  private void requireQuorums(List<Fault> faults) throws MissedException {
-    List<Fault> lasting = new ArrayList<>(faults);
-    healing.values().forEach(other -> lasting.add(other.fault()));
-    lasting.addAll(unhealed.values());
-    groups.requireQuorums(DesiredState.of(nodes, lasting));
+  /// Returns the faults that have begun, and are not fully healed.
+  private List<Fault> unhealedFaults() {
+    return Stream.of(
+            inForce.values(),
+            healing.values().stream().map(Healing::fault).toList(),
+            unhealed.values(),
+            commands.active())
+        .flatMap(Collection::stream)
+        .toList();
+  }
+
+  /// Heals all faults ahead of their time.
+  private void healEarly(String reason) {
+    if (!inForce.isEmpty() || commands.isInForce()) {
+      recorder.accept(
+          new Entry.Deviation(
+              "all faults were healed early, %s after the start: %s"
+                  .formatted(Timed.seconds(timeline.nowNanos()), reason)));
+      List.copyOf(inForce.keySet()).forEach(this::beginHealing);
+      commands.endAll();
+    }
   }
 
   private void afterInjection(int entry, Fault fault, List<String> failures) {
@@ -414,8 +475,8 @@ public final class Nemesis {
     }
   }
 
-  private void reconcile(Consumer<List<String>> onDone) {
-    reconciler.reconcile(inForce.values(), onDone);
+  private void reconcile(Fault changed, Consumer<List<String>> onDone) {
+    reconciler.reconcile(inForce.values(), changed, onDone);
   }
 
   private void beginHealing(int entry) {
@@ -433,10 +494,12 @@ public final class Nemesis {
     }
     report(entry, FaultPhase.HEALING, healed, "");
     healing.put(entry, new Healing(healed, timeline.nowNanos()));
-    reconcile(failures -> {
-      afterHealing(entry, healed, failures);
-      onDone.accept(failures);
-    });
+    reconcile(
+        healed,
+        failures -> {
+          afterHealing(entry, healed, failures);
+          onDone.accept(failures);
+        });
   }
 
   private void afterHealing(int entry, Fault healed, List<String> failures) {
@@ -467,28 +530,43 @@ public final class Nemesis {
     return clock.heldNanos() + rollouts.elapsedNanos();
   }
 
-  /// Injects a fault into a run that has no plan. This method is thread-safe.
+  /// Injects a fault besides those of the plan. This method is thread-safe.
   ///
   /// @param entry a [new ID][#newEntry]
   /// @return a future that completes when the fault is in force, was missed, or has failed
   public CompletableFuture<Incident> inject(int entry, Fault fault) {
-    return request(entry, () -> start(entry, fault));
+    return inject(entry, fault, Runnable::run);
   }
 
-  /// Heals a fault that is in force. This method is thread-safe.
-  ///
-  /// @return a future that completes when the fault is healed or healing has failed
-  public CompletableFuture<Incident> heal(int entry) {
-    return request(entry, () -> beginHealing(entry));
+  /// Like [#inject], but waits like a fault of the plan until the cluster can take it.
+  public CompletableFuture<Incident> injectWhenReady(int entry, Fault fault) {
+    return inject(entry, fault, this::whenReady);
   }
 
-  private CompletableFuture<Incident> request(int entry, Runnable task) {
+  private CompletableFuture<Incident> inject(int entry, Fault fault, Consumer<Runnable> when) {
     CompletableFuture<Incident> result = new CompletableFuture<>();
     timeline.at(
         timeline.nowNanos(),
         () -> {
           awaited.put(entry, result::complete);
-          task.run();
+          when.accept(() -> start(entry, fault));
+        });
+    return result;
+  }
+
+  /// Heals a fault that is in force. This method is thread-safe.
+  ///
+  /// @return a future with a description of each part of the healing that failed
+  public CompletableFuture<List<String>> heal(int entry) {
+    CompletableFuture<List<String>> result = new CompletableFuture<>();
+    timeline.at(
+        timeline.nowNanos(),
+        () -> {
+          if (commands.end(entry)) {
+            result.complete(List.of());
+          } else {
+            beginHealing(entry, result::complete);
+          }
         });
     return result;
   }
@@ -502,6 +580,12 @@ public final class Nemesis {
   /// Makes current and later membership changes fail after at most `nanos`, even with a leader.
   public void limitMembershipChanges(long nanos) {
     reconciler.limitMembershipChanges(nanos);
+  }
+
+  /// Returns whether a fault of the plan has not yet lasted as long as was planned. This method is
+  /// thread-safe.
+  public boolean hasTimedFault() {
+    return played.filter(PlanRun::hasTimedFault).isPresent() || durations.isDelaying();
   }
 
   /// Waits for all injections and healings that are currently in progress.
@@ -558,6 +642,9 @@ public final class Nemesis {
             ? Optional.empty()
             : Optional.of(fault.describe(phase == FaultPhase.BEGINS ? nodes : List.of()));
     recorded.set(entry);
+    if (phase == FaultPhase.HEALED) {
+      guard.onHealed();
+    }
     recorder.accept(new Entry.FaultChanged(entry, phase, description, detail));
     listener.accept(incident);
     // A rollout goes on after its first node.

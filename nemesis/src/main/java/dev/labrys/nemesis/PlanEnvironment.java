@@ -11,6 +11,17 @@ interface PlanEnvironment {
   /// Runs `task` at `timeNanos`, after all tasks already scheduled for that time.
   void at(long timeNanos, Runnable task);
 
+  /// Returns whether random faults of several kinds may be in force at the same time.
+  default boolean allowsOverlap() {
+    return true;
+  }
+
+  /// Runs `task` once the cluster can take another fault. The time of the plan stands still until
+  /// then.
+  default void whenReady(Runnable task) {
+    task.run();
+  }
+
   /// Injects a fault.
   ///
   /// @return the ID of the fault, for [#end]

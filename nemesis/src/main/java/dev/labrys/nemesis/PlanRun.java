@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
@@ -60,6 +61,9 @@ final class PlanRun {
   private int steps;
   private int faults;
   private boolean isOver;
+
+  /// The number of faults that wait for their planned end.
+  private final AtomicInteger timedFaults = new AtomicInteger();
 
   /// A step at its position in the plan, such as `2.1`, which names its random stream.
   ///
@@ -240,21 +244,27 @@ final class PlanRun {
       case Plan.Task.Mix(List<Plan.Choice> choices) -> step(draw(node, choices), time, onDone);
       case Plan.Task.Random random -> {
         long end = time + draw(node, random.length().orElseThrow());
-        List<Plan.Step> drawn =
-            Plan.inOrder(RandomFaults.draw(random.faults(), this::stream, time, end));
-        sequence(number(node.path() + ".", drawn, node.bindings()), time, _ -> {});
-        onDone.accept(end);
+        List<TimedFault> drawn =
+            environment.allowsOverlap()
+                ? RandomFaults.draw(random.faults(), this::stream, time, end)
+                : RandomFaults.drawInTurns(random.faults(), this::stream, time, end);
+        sequence(number(node.path() + ".", Plan.inOrder(drawn), node.bindings()), time, _ -> {});
+        onDone.accept(drawn.stream().mapToLong(TimedFault::endNanos).reduce(end, Math::max));
       }
-      case Plan.Task.Inject inject -> inject(node, inject, time, onDone);
+      case Plan.Task.Inject inject ->
+          environment.whenReady(() -> inject(node, inject, time, onDone));
     }
   }
 
   private void inject(Node node, Plan.Task.Inject inject, long time, LongConsumer onDone) {
+    if (isOver) {
+      return;
+    }
     int number = begin(node, inject.fault(), time);
     switch (inject.length()) {
       case Plan.Length.Drawn(TimeRange length) -> {
         long end = time + draw(node, length);
-        environment.at(end, () -> end(number));
+        endAt(end, number);
         LongConsumer joined = new Join(2, onDone)::arrive;
         sequence(node.children(), time, joined);
         joined.accept(end);
@@ -262,7 +272,7 @@ final class PlanRun {
       case Plan.Length.EndingAt(long end) -> {
         // This precedes a later step at the same time, so consecutive faults do not overlap.
         if (end != Plan.NEVER) {
-          environment.at(end, () -> end(number));
+          endAt(end, number);
         }
         sequence(node.children(), time, onDone);
       }
@@ -297,6 +307,22 @@ final class PlanRun {
       open.put(number, fault);
     }
     return number;
+  }
+
+  private void endAt(long time, int number) {
+    timedFaults.incrementAndGet();
+    environment.at(
+        time,
+        () -> {
+          end(number);
+          timedFaults.decrementAndGet();
+        });
+  }
+
+  /// Returns whether a fault has begun, and has a planned end that has not come yet. This method is
+  /// thread-safe.
+  boolean hasTimedFault() {
+    return timedFaults.get() > 0;
   }
 
   private void end(int number) {

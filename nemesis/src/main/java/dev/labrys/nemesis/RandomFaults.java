@@ -94,7 +94,7 @@ public record RandomFaults(
 
   /// Draws faults between two times. Each selection has its own random stream, so selections
   /// overlap, and adding one does not change the others. If the time is too short for any of them,
-  /// the result is a single fault.
+  /// the result is a single fault, which may end later.
   ///
   /// @param streams returns the random stream with a given name
   public static List<TimedFault> draw(
@@ -111,13 +111,51 @@ public record RandomFaults(
       RandomGenerator random = streams.apply("faults %s %d".formatted(stream, number));
       drawn.addAll(selection.draw(random, fromNanos, untilNanos));
     }
-    if (drawn.isEmpty() && !all.isEmpty()) {
-      List<Fault> faults = all.stream().flatMap(selection -> selection.faults.stream()).toList();
-      Fault fault = faults.get(streams.apply("one fault").nextInt(faults.size()));
-      long length = untilNanos - fromNanos;
-      drawn.add(new TimedFault(fromNanos + length / 4, fromNanos + length * 3 / 4, fault));
+    return drawn.isEmpty() ? drawOne(all, streams, fromNanos, untilNanos) : drawn;
+  }
+
+  /// Like [#draw], but the selections take turns, so that no two faults overlap.
+  static List<TimedFault> drawInTurns(
+      List<RandomFaults> all,
+      Function<String, RandomGenerator> streams,
+      long fromNanos,
+      long untilNanos) {
+    RandomGenerator random = streams.apply("faults in turns");
+    List<RandomFaults> order = new ArrayList<>(all);
+    Collections.shuffle(order, random);
+    List<TimedFault> drawn = new ArrayList<>();
+    for (long end = fromNanos; !order.isEmpty() && drawn.size() < Plan.MAX_FAULTS; ) {
+      RandomFaults next = order.get(drawn.size() % order.size());
+      long start = end + next.interval.draw(random);
+      end = start + next.duration.draw(random);
+      if (end >= untilNanos) {
+        break;
+      }
+      drawn.add(new TimedFault(start, end, next.faults.get(random.nextInt(next.faults.size()))));
     }
-    return drawn;
+    return drawn.isEmpty() ? drawOne(all, streams, fromNanos, untilNanos) : drawn;
+  }
+
+  /// Draws one fault, which takes the middle half of the time if its duration allows that.
+  private static List<TimedFault> drawOne(
+      List<RandomFaults> all,
+      Function<String, RandomGenerator> streams,
+      long fromNanos,
+      long untilNanos) {
+    List<TimedFault> choices = new ArrayList<>();
+    long length = untilNanos - fromNanos;
+    long start = fromNanos + length / 4;
+    for (RandomFaults selection : all) {
+      long nanos =
+          Math.clamp(
+              length * 3 / 4 - length / 4,
+              selection.duration.minNanos(),
+              selection.duration.maxNanos());
+      selection.faults.forEach(fault -> choices.add(new TimedFault(start, start + nanos, fault)));
+    }
+    return choices.isEmpty()
+        ? List.of()
+        : List.of(choices.get(streams.apply("one fault").nextInt(choices.size())));
   }
 
   /// Draws a sequence of faults separated by quiet periods. The last one is healed before

@@ -7,12 +7,15 @@ import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.history.record.Entry.AdminOperation;
 import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -52,6 +55,12 @@ final class Reconciler {
 
   /// The nodes whose writes have been made to fail. Their lanes read it too.
   private final Set<NodeId> nodesWithFailedWrites = ConcurrentHashMap.newKeySet();
+
+  /// For each node with an update in progress, the callbacks that wait for its last one.
+  private final Map<NodeId, Waiters> nodeWaiters = new HashMap<>();
+
+  /// Likewise for the network; empty if it has no update in progress.
+  private Optional<Waiters> networkWaiters = Optional.empty();
 
   /// The callbacks waiting for the pending membership change.
   private final List<Consumer<Optional<Exception>>> waiting = new ArrayList<>();
@@ -117,11 +126,12 @@ final class Reconciler {
     pending.close();
   }
 
-  /// Applies the faults that are `inForce`. Updates that failed earlier are retried, but are not
-  /// reported if they fail again.
+  /// Applies the faults that are `inForce`. Updates that failed earlier are retried.
   ///
+  /// @param changed the fault that has begun or ended. Even if another fault hides its effect, it
+  ///   waits for the updates of its nodes or links that are in progress
   /// @param onDone receives a description of each part of the change that failed
-  void reconcile(Collection<Fault> inForce, Consumer<List<String>> onDone) {
+  void reconcile(Collection<Fault> inForce, Fault changed, Consumer<List<String>> onDone) {
     DesiredState before = desired;
     inForce.stream().filter(fault -> fault.has(FaultEffect.RETIRES_NODE)).forEach(retirements::add);
     desired = stateWith(inForce);
@@ -129,10 +139,13 @@ final class Reconciler {
         .filter(Fault::failsWritesAtOnce)
         .forEach(fault -> nodesWithFailedWrites.addAll(fault.nodes()));
     PendingOperations pending = new PendingOperations(onDone);
+    DesiredState own = DesiredState.of(nodes, List.of(changed));
     if (!desired.links().equals(before.links()) || !desired.tactics().equals(before.tactics())) {
       setNetwork(pending.expect(NETWORK));
     } else if (isNetworkDirty) {
-      setNetwork(_ -> {});
+      setNetwork(own.links().isEmpty() ? _ -> {} : pending.expect(NETWORK));
+    } else if (!own.links().isEmpty()) {
+      networkWaiters.ifPresent(waiters -> waiters.add(pending.expect(NETWORK)));
     }
     List<Fault> earlier = membershipFaults;
     membershipFaults = inForce.stream().filter(Fault::changesMembers).toList();
@@ -145,6 +158,7 @@ final class Reconciler {
     }
     for (NodeId node : desired.nodes().keySet()) {
       DesiredState.Node state = state(node);
+      boolean isAffected = !DesiredState.Node.DEFAULT.equals(own.nodes().get(node));
       if (!state.equals(before.nodes().get(node))) {
         if (state.process() != DesiredState.ProcessState.RUNNING
             && state.process() != DesiredState.ProcessState.PAUSED) {
@@ -152,7 +166,9 @@ final class Reconciler {
         }
         set(node, () -> reconcile(node, state), pending.expect(node.name()));
       } else if (dirtyNodes.contains(node)) {
-        set(node, () -> reconcile(node, state), _ -> {});
+        set(node, () -> reconcile(node, state), isAffected ? pending.expect(node.name()) : _ -> {});
+      } else if (isAffected && nodeWaiters.containsKey(node)) {
+        nodeWaiters.get(node).add(pending.expect(node.name()));
       }
     }
     pending.close();
@@ -221,7 +237,8 @@ final class Reconciler {
 
   private void setNetwork(Consumer<Optional<Exception>> result) {
     DesiredState state = desired;
-
+    Waiters waiters = new Waiters(result);
+    networkWaiters = Optional.of(waiters);
     timeline.perform(
         NETWORK,
         TIMEOUT,
@@ -234,7 +251,8 @@ final class Reconciler {
         },
         failure -> {
           isNetworkDirty = failure.isPresent();
-          result.accept(failure);
+          networkWaiters = networkWaiters.filter(last -> !last.equals(waiters));
+          waiters.complete(failure);
         });
   }
 
@@ -299,6 +317,8 @@ final class Reconciler {
   }
 
   private void set(NodeId node, Timeline.Work operation, Consumer<Optional<Exception>> result) {
+    Waiters waiters = new Waiters(result);
+    nodeWaiters.put(node, waiters);
     timeline.perform(
         node.name(),
         nodeTimeout(),
@@ -309,7 +329,8 @@ final class Reconciler {
           } else {
             dirtyNodes.remove(node);
           }
-          result.accept(failure);
+          nodeWaiters.remove(node, waiters);
+          waiters.complete(failure);
         });
   }
 
@@ -334,7 +355,14 @@ final class Reconciler {
         cluster.act(NodeAction.PAUSE, node);
         evidence.afterHalt(node);
       }
-      case STOPPED -> halt(node, NodeAction.STOP, state);
+      case STOPPED -> {
+        if (cluster.state(node) == NodeState.PAUSED) {
+          // A node runs while it shuts down.
+          evidence.beforeStart(node);
+        }
+        halt(node, NodeAction.STOP, state);
+      }
+      case DELETED -> halt(node, NodeAction.DELETE, state);
       case KILLED -> halt(node, NodeAction.KILL, state);
       case POWERED_OFF -> halt(node, NodeAction.CUT_POWER, state);
     }
@@ -361,6 +389,23 @@ final class Reconciler {
     } catch (IOException e) {
       cluster.act(NodeAction.KILL, node);
       reconcile(node, DesiredState.Node.DEFAULT);
+    }
+  }
+
+  /// The callbacks that wait for one update.
+  private static final class Waiters {
+    private final List<Consumer<Optional<Exception>>> callbacks = new ArrayList<>();
+
+    Waiters(Consumer<Optional<Exception>> first) {
+      add(first);
+    }
+
+    void add(Consumer<Optional<Exception>> callback) {
+      callbacks.add(callback);
+    }
+
+    void complete(Optional<Exception> failure) {
+      callbacks.forEach(callback -> callback.accept(failure));
     }
   }
 }

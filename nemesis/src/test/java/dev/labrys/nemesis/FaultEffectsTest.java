@@ -114,7 +114,7 @@ final class FaultEffectsTest {
         switch (node.process()) {
           case RUNNING -> List.of();
           case PAUSED -> List.of(FaultEffect.PAUSES_PROCESS);
-          case STOPPED, KILLED -> List.of(FaultEffect.STOPS_PROCESS);
+          case STOPPED, KILLED, DELETED -> List.of(FaultEffect.STOPS_PROCESS);
           case POWERED_OFF -> List.of(FaultEffect.STOPS_PROCESS, FaultEffect.LOSES_UNSYNCED_DATA);
         });
     conditions

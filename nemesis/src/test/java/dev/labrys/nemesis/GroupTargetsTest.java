@@ -79,10 +79,12 @@ final class GroupTargetsTest {
   @Test
   void existingClusterKeepsTheQuorumOfEachGroup() throws MissedException {
     groups.refresh();
-    groups.requireQuorums(DesiredState.of(cluster.nodes(), List.of(kill("c1+b1"))));
+    groups.requireQuorums(
+        DesiredState.of(cluster.nodes(), List.of(kill("c1+b1"))), cluster.nodes());
 
-    assertThatThrownBy(
-            () -> groups.requireQuorums(DesiredState.of(cluster.nodes(), List.of(kill("c1+c3")))))
+    assertThatThrownBy(() ->
+            groups.requireQuorums(
+                DesiredState.of(cluster.nodes(), List.of(kill("c1+c3"))), cluster.nodes()))
         .hasMessageStartingWith("quorum would lose its quorum");
   }
 
@@ -122,7 +124,7 @@ final class GroupTargetsTest {
 
     @Override
     public Constraints constraints() {
-      return new Constraints(5, true, Duration.ZERO, Duration.ZERO);
+      return new Constraints(5, Duration.ZERO, Duration.ZERO);
     }
 
     @Override

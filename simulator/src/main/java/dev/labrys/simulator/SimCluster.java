@@ -188,6 +188,7 @@ public final class SimCluster
       case PAUSE -> node.pause();
       case RESUME -> node.resume();
       case CUT_POWER -> node.losePower();
+      case DELETE -> capabilities.require(Capability.DELETE_PODS);
     }
   }
 

@@ -10,12 +10,11 @@ import java.util.Set;
 
 /// The capabilities that a deployment has on this machine, and the reasons why others are missing.
 ///
-/// A capability that is in neither collection is not supported by the deployment at all.
+/// A capability that is in neither collection is missing for its default reason.
 ///
 /// @param found the capabilities that were verified to work
 /// @param denied the reason for each capability that this machine lacks
 public record Capabilities(Set<Capability> found, Map<Capability, String> denied) {
-  private static final String UNSUPPORTED = "this kind of cluster does not support it";
 
   public Capabilities {
     EnumMap<Capability, String> ordered = copy(denied);
@@ -47,9 +46,9 @@ public record Capabilities(Set<Capability> found, Map<Capability, String> denied
     return new Capabilities(Set.of(), Map.of());
   }
 
-  /// Returns all capabilities, as in a simulation.
+  /// Returns all capabilities that a simulation can have.
   public static Capabilities all() {
-    return new Capabilities(EnumSet.allOf(Capability.class), Map.of());
+    return new Capabilities(EnumSet.complementOf(EnumSet.of(Capability.DELETE_PODS)), Map.of());
   }
 
   /// Returns a copy with `capability` added.
@@ -100,7 +99,7 @@ public record Capabilities(Set<Capability> found, Map<Capability, String> denied
   public Optional<String> unsupportedReason(Capability capability) {
     return has(capability)
         ? Optional.empty()
-        : Optional.of(denied.getOrDefault(capability, UNSUPPORTED));
+        : Optional.of(denied.getOrDefault(capability, capability.defaultReason()));
   }
 
   /// Checks that a capability is available.

@@ -78,6 +78,11 @@ public interface Cluster extends Extensible, AutoCloseable {
   /// Returns the status that `node` reports; empty if the request times out or is not supported.
   Optional<NodeStatus> status(NodeId node);
 
+  /// Returns whether `node` shows a sign of life now.
+  default boolean answers(NodeId node, Duration timeout) {
+    return state(node) == NodeState.RUNNING;
+  }
+
   /// Returns the roles of the nodes, and the rules of their groups.
   default Topology topology() {
     return Topology.NONE;
@@ -115,21 +120,16 @@ public interface Cluster extends Extensible, AutoCloseable {
   /// What a run must take into account when it operates a cluster.
   ///
   /// @param minUntouched the number of nodes that must remain unaffected by faults and connected
-  /// @param observesProcesses whether [#state] is observed, and not merely inferred from commands
-  ///   that succeeded
+  ///
   /// @param maxRestartDelay how long a supervisor, such as Kubernetes, may delay the start of a
   ///   node
   /// @param pollInterval how often to ask for the [#status] of each node
-  record Constraints(
-      int minUntouched,
-      boolean observesProcesses,
-      Duration maxRestartDelay,
-      Duration pollInterval) {
+  record Constraints(int minUntouched, Duration maxRestartDelay, Duration pollInterval) {
     public static final Constraints DEFAULT = polledEvery(Duration.ofMillis(100));
 
     /// Returns the constraints of a cluster that Labrys owns.
     public static Constraints polledEvery(Duration interval) {
-      return new Constraints(0, true, Duration.ZERO, interval);
+      return new Constraints(0, Duration.ZERO, interval);
     }
   }
 
@@ -212,6 +212,12 @@ public interface Cluster extends Extensible, AutoCloseable {
     /// on any thread, after they have been restored and before the node is started again.
     void onRepair(Consumer<NodeId> listener);
 
+    /// Performs `work`, which may change the files of `node` with the given effect. If the node is
+    /// stopped, its files are restored later should it refuse to start with them.
+    default void damage(NodeId node, FaultEffect effect, Timeline.Work work) throws IOException {
+      work.perform();
+    }
+
     /// Returns whether a node whose writes were made to fail may have stopped serving without an
     /// exit.
     boolean mayHaveDisabledItself(NodeId node) throws IOException;
@@ -269,8 +275,8 @@ public interface Cluster extends Extensible, AutoCloseable {
     Optional<Path> log(NodeId node);
   }
 
-  /// Nodes that Labrys has started on this machine.
-  interface Local {
+  /// Real nodes, whose processes and logs Labrys follows.
+  interface Monitored {
     /// Returns the locally visible processes of all running nodes.
     Stream<ProcessHandle> processes();
 
@@ -283,7 +289,27 @@ public interface Cluster extends Extensible, AutoCloseable {
     /// Sets the listener for each node that does not become ready, and the time that it had.
     void onStartTimeout(BiConsumer<NodeId, Duration> listener);
 
+    /// Sets the listener for each node that is killed because it has not shut down in time.
+    void onStopTimeout(Consumer<NodeId> listener);
+
     /// Returns what `node` uses; empty if it has no visible process.
     Optional<Entry.ResourcesUsed> measure(NodeId node) throws IOException;
+  }
+
+  /// Nodes on other machines.
+  interface Remote {
+    /// Sets the listener for the condition of those machines.
+    void watchHosts(HostListener listener);
+  }
+
+  /// Learns that a machine of the nodes does not keep up, on any thread. Times are those of
+  /// [System#nanoTime].
+  interface HostListener {
+    /// The machine, or the network to it, has delayed an answer by `nanos`, which may be very
+    /// little.
+    void stalled(String host, long startNanos, long nanos);
+
+    /// The machine has not answered since `sinceNanos`, and is not used again.
+    void lost(long sinceNanos, String reason);
   }
 }

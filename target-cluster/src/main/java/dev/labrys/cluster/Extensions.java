@@ -1,10 +1,8 @@
 package dev.labrys.cluster;
 
 import dev.labrys.cluster.config.InvalidInputException;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// What a user's Java code adds to a real cluster.
 ///
@@ -31,29 +29,8 @@ public record Extensions(Optional<ClientFactory> client, List<NodeFault> faults)
     }
     return new Runbook.Command(
         new Runbook.Declaration(fault.name(), fault.effects(), Optional.empty()),
-        node -> fault.inject(new Target(node)),
-        Optional.of(node -> fault.heal(new Target(node))));
-  }
-
-  private record Target(Runbook.Node node) implements NodeFault.Target {
-    @Override
-    public NodeId id() {
-      return node.id();
-    }
-
-    @Override
-    public Address address(String port) {
-      return node.address(port);
-    }
-
-    @Override
-    public void run(String... command) throws IOException {
-      node.run(
-          setup ->
-              Stream.of(command)
-                  .map(word -> word.replace("{data}", setup.data().toString()))
-                  .toList(),
-          Runbook.DEFAULT_TIMEOUT);
-    }
+        _ -> {},
+        Optional.empty(),
+        Optional.of(fault));
   }
 }

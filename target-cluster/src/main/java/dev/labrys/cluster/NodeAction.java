@@ -15,6 +15,8 @@ public enum NodeAction {
   KILL,
   /// Kills a node and discards its unsynced writes, as a power failure does.
   CUT_POWER,
+  /// Deletes the pod of a node, which its controller replaces.
+  DELETE,
   /// Suspends a running node.
   PAUSE,
   /// Resumes a paused node.
@@ -24,7 +26,7 @@ public enum NodeAction {
   public NodeState after(NodeState before) {
     return switch (this) {
       case START -> before == NodeState.STOPPED ? NodeState.RUNNING : before;
-      case STOP, KILL, CUT_POWER -> NodeState.STOPPED;
+      case STOP, KILL, CUT_POWER, DELETE -> NodeState.STOPPED;
       case PAUSE -> before == NodeState.RUNNING ? NodeState.PAUSED : before;
       case RESUME -> before == NodeState.PAUSED ? NodeState.RUNNING : before;
     };

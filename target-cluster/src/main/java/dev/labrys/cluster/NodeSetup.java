@@ -1,5 +1,7 @@
 package dev.labrys.cluster;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -29,6 +31,13 @@ public interface NodeSetup {
   /// affect.
   default Path templates() {
     throw new UnsupportedOperationException("these nodes have no configuration files");
+  }
+
+  /// Returns the ID of the server's process, as a command on the node sees it.
+  ///
+  /// @throws UncheckedIOException if the node is down, or its ID is unknown
+  default long pid() {
+    throw new UncheckedIOException(new IOException("{pid} needs a real node"));
   }
 
   /// Returns the release that the node must run.

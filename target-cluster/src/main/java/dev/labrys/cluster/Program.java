@@ -61,6 +61,12 @@ public interface Program extends Extensible {
   /// Returns the command that starts the node described by `setup`.
   Launch launch(NodeSetup setup);
 
+  /// Returns the files and folders of this machine that a node needs on another, where the programs
+  /// of the system's own directories are assumed to exist.
+  default Set<Path> installation() {
+    return Set.of();
+  }
+
   /// Returns what operators do to the nodes.
   default Runbook runbook() {
     return Runbook.NONE;
@@ -153,10 +159,11 @@ public interface Program extends Extensible {
 
   /// Knows which files hold which state.
   interface DataFiles {
-    /// Returns the files that hold a part of a node's persistent state, oldest first.
+    /// Returns whether a file holds a part of a node's persistent state. The names of several such
+    /// files sort from the oldest to the newest.
     ///
-    /// @param data the local path of the node's data folder
-    List<Path> files(NodeFiles.Part part, Path data) throws IOException;
+    /// @param file relative to the node's data folder
+    boolean holds(NodeFiles.Part part, Path file);
   }
 
   /// Injects faults into its own timers and disk on request.

@@ -3,6 +3,7 @@ package dev.labrys.cluster;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.record.FaultEffect;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -45,15 +46,7 @@ public record Runbook(
 
   /// Returns the nodes of `cluster` as tasks reach them.
   public static List<Node> nodesOf(Cluster cluster) {
-    return cluster.nodes().stream()
-        .map(node ->
-            cluster instanceof Cluster.Operated operated
-                ? operated.access(node)
-                : new RemoteNode(
-                    node,
-                    cluster.nodes(),
-                    cluster.as(Cluster.Addressable.class).address(node, new Party.Clients())))
-        .toList();
+    return cluster.nodes().stream().map(cluster.as(Cluster.Operated.class)::access).toList();
   }
 
   /// A node, as a [Task] reaches it.
@@ -76,11 +69,20 @@ public record Runbook(
       return address(Program.CLIENT_PORT).isOpen();
     }
 
-    /// Runs a command in the node's container or namespace, with the node's environment.
+    /// Runs a command on the node's host, or in its container, with the node's environment. The
+    /// node may be down.
     ///
     /// @return its output
     /// @throws IOException if it fails or times out; the message includes its last output
     String run(Function<NodeSetup, List<String>> command, Duration timeout) throws IOException;
+
+    /// Prepares a node that outlives the run for a command: until the result is closed, its host
+    /// undoes the command if the runner dies.
+    ///
+    /// @throws IOException if the command could not be undone in that case
+    default Closeable safeguard(Command command) throws IOException {
+      return () -> {};
+    }
 
     /// Returns whether the node is neither stopped nor paused, as far as that is known.
     default boolean isRunning() {
@@ -95,29 +97,21 @@ public record Runbook(
     }
   }
 
-  /// A node that only its clients can reach.
-  public record RemoteNode(NodeId id, List<NodeId> nodes, Address client) implements Node {
-    @Override
-    public Address address(String port) {
-      return client;
-    }
-
-    @Override
-    public Release release() {
-      return NONE.initial();
-    }
-
-    @Override
-    public String run(Function<NodeSetup, List<String>> command, Duration timeout)
-        throws IOException {
-      throw new IOException("can't run commands on " + id);
-    }
-  }
-
   /// A command line or a request.
   @FunctionalInterface
   public interface Task {
     void perform(Node node) throws IOException;
+  }
+
+  /// A task that a host can perform without the runner.
+  ///
+  /// @param words returns the command line for a node
+  public record CommandLine(Function<NodeSetup, List<String>> words, Duration timeout)
+      implements Task {
+    @Override
+    public void perform(Node node) throws IOException {
+      node.run(words, timeout);
+    }
   }
 
   /// Thrown by a [Task] that has had no effect, and never will.
@@ -133,14 +127,25 @@ public record Runbook(
   ///
   /// @param name identifies it in messages
   /// @param isEligible selects the nodes on which it may be performed
-  public record Step(String name, Task task, boolean isOnEachNode, Predicate<NodeId> isEligible) {
+  /// @param isOwn whether it is a step of Labrys, which touches only its own data, and not one of
+  ///   the system file
+  public record Step(
+      String name, Task task, boolean isOnEachNode, Predicate<NodeId> isEligible, boolean isOwn) {
+    /// Creates a step of Labrys.
     public Step(String name, Task task, boolean isOnEachNode) {
-      this(name, task, isOnEachNode, _ -> true);
+      this(name, task, isOnEachNode, _ -> true, true);
     }
   }
 
   /// A command that serves as a fault.
-  public record Command(Declaration declared, Task task, Optional<Task> undo) {}
+  ///
+  /// @param code the Java code of a user's fault, which replaces the tasks
+  public record Command(
+      Declaration declared, Task task, Optional<Task> undo, Optional<NodeFault> code) {
+    public Command(Declaration declared, Task task, Optional<Task> undo) {
+      this(declared, task, undo, Optional.empty());
+    }
+  }
 
   /// The name and the effects of a [Command].
   ///
@@ -155,7 +160,9 @@ public record Runbook(
             FaultEffect.CHANGES_MEMBERSHIP,
             FaultEffect.FAILS_WRITES,
             FaultEffect.DELAYS_WRITES,
-            FaultEffect.CUTS_OFF_CLIENTS);
+            FaultEffect.CUTS_OFF_CLIENTS,
+            FaultEffect.CORRUPTS_DATA,
+            FaultEffect.LOSES_DURABLE_DATA);
 
     /// Stands for all commands.
     public static final Declaration ANY = named("any");
@@ -175,6 +182,13 @@ public record Runbook(
     /// Returns whether this reference stands for `command`, as `a` does for `a` and `a.b`.
     public boolean selects(Declaration command) {
       return equals(ANY) || name.equals(command.name) || name.equals(command.family());
+    }
+
+    /// Returns the damage that this command does to the files of its node, if any.
+    public Optional<FaultEffect> damage() {
+      return Stream.of(FaultEffect.LOSES_DURABLE_DATA, FaultEffect.CORRUPTS_DATA)
+          .filter(effects::contains)
+          .findFirst();
     }
 
     /// Returns the name up to its first dot.
@@ -211,6 +225,12 @@ public record Runbook(
         versions);
   }
 
+  /// Returns a copy with a start timeout, which is `fallback` unless there is one already.
+  public Runbook withStartTimeout(Duration fallback) {
+    return new Runbook(
+        Optional.of(startTimeout.orElse(fallback)), setup, commands, initial, versions);
+  }
+
   /// Returns a copy that ends its setup with `step`.
   public Runbook then(Step step) {
     return new Runbook(
@@ -229,16 +249,17 @@ public record Runbook(
     return Objects.requireNonNull(versions.get(release), "there is only one release");
   }
 
-  /// Returns the faults that this runbook enables on nodes that Labrys starts.
+  /// Returns the faults that this runbook enables .
   public Capabilities capabilities() {
     return Capabilities.none()
         .probed(
             Capability.RUN_COMMANDS,
-            Optional.of("the system declares no 'commands' for these settings")
+            Optional.of(
+                    "this needs 'commands' in the system file that apply to these settings, or a NodeFault in --java")
                 .filter(_ -> commands.isEmpty()))
         .probed(
             Capability.CHANGE_VERSIONS,
-            Optional.of("neither 'upgrade-to' nor 'downgrade-to' is set")
+            Optional.of("this needs the setting 'upgrade-to' or 'downgrade-to'")
                 .filter(_ -> versions.isEmpty()));
   }
 

@@ -68,7 +68,20 @@ public final class Campaign {
   /// The result of one run.
   ///
   /// @param experiment the experiment of the run; empty if the run failed to execute
-  record Result(Tally tally, Optional<Experiment> experiment) {
+  record Result(Tally tally, Optional<Experiment> experiment, boolean hasAnomaly) {
+    Result(Tally tally, Optional<Experiment> experiment) {
+      this(tally, experiment, false);
+    }
+
+    /// Returns whether only the conduct of the run keeps the campaign from passing. An anomaly is
+    /// an observation of the system, which no later run can take back.
+    boolean isUnlucky() {
+      return !hasAnomaly
+          && tally.findings().isEmpty()
+          && tally.undecided().stream()
+              .anyMatch(each -> each.outcome() == RunOutcome.INCONCLUSIVE && each.preventsPass());
+    }
+
     /// The result of a run that was cut short.
     static final Result NONE = new Result(Tally.EMPTY, Optional.empty());
   }
@@ -147,8 +160,26 @@ public final class Campaign {
     return runs.hasNext() ? Optional.of(runs.next()) : Optional.empty();
   }
 
-  /// Performs one run. If the deadline cuts it short, only what it has proven counts.
+  /// Performs one run. A real run that was merely unlucky is repeated, and is excused if that is
+  /// valid.
   Result execute(PlannedRun run, Worker worker, Deadline deadline) {
+    Result first = attempt(run, worker, deadline);
+    if (executor.has(Guarantee.VIRTUAL_TIME) || !first.isUnlucky() || deadline.isOver()) {
+      return first;
+    }
+    Result second = attempt(run.repeated(), worker, deadline);
+    boolean isExcused = second.tally().runs(RunOutcome.VALID) > 0;
+    List<Finding> _ =
+        add(
+            isExcused
+                ? new Result(
+                    first.tally().map(each -> each, Undecided::excused), first.experiment())
+                : first);
+    return second;
+  }
+
+  /// If the deadline cuts a run short, only what it has proven counts.
+  private Result attempt(PlannedRun run, Worker worker, Deadline deadline) {
     long start = System.nanoTime();
     try {
       Experiment experiment = run.experiment().get();
@@ -176,7 +207,10 @@ public final class Campaign {
             Tally.EMPTY.expecting(Evidence.ofAvailability(runResult.record().events())),
             Optional.empty());
       }
-      return new Result(result, Optional.of(experiment));
+      return new Result(
+          result,
+          Optional.of(experiment),
+          runResult.checkResults().stream().anyMatch(CheckResult::isAnomaly));
     } catch (CancellationException _) {
       return cutShort(run.id(), System.nanoTime() - start);
     } catch (IOException e) {

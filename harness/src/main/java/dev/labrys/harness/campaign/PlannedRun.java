@@ -42,4 +42,14 @@ public record PlannedRun(RunId id, Supplier<Experiment> experiment) {
   public PlannedRun asProbe() {
     return new PlannedRun(new RunId(id.number(), id.group(), true), experiment);
   }
+
+  /// Returns the same run under another name, so that both can be saved.
+  PlannedRun repeated() {
+    return new PlannedRun(
+        id,
+        () -> {
+          Experiment first = experiment.get();
+          return first.toBuilder().name(first.name() + "-repeated").build();
+        });
+  }
 }

@@ -81,6 +81,10 @@ public final class RunExecutor {
       throw new InvalidInputException(
           "a running cluster allows one run at a time: omit --parallel");
     }
+    if (parallel > 1 && cluster.needsExclusiveHosts()) {
+      throw new InvalidInputException(
+          "kernel links allow one run at a time on the same hosts: omit --parallel");
+    }
     this.parent = parent;
     this.waivers = cluster.waivers();
     this.drivers = drivers;

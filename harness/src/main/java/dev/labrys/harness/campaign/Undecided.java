@@ -6,13 +6,14 @@ import java.util.Optional;
 
 /// The runs that were neither valid nor invalid for one reason.
 ///
-/// @param mayBeHost whether a measurement of the host can explain them
+/// @param isExcused whether a measurement of the host can explain them, or their repetition was
+///   valid
 /// @param cause their common [cause][dev.labrys.checker.result.CheckResult#cause]
 /// @param reason the full reason of the first of them
 /// @param directory the name of a saved example
 public record Undecided(
     RunOutcome outcome,
-    boolean mayBeHost,
+    boolean isExcused,
     String cause,
     String reason,
     long runs,
@@ -24,20 +25,24 @@ public record Undecided(
           .thenComparing(Undecided::firstRun, RunId.ORDER);
 
   /// Identifies a reason.
-  record Key(RunOutcome outcome, boolean mayBeHost, String cause) {}
+  record Key(RunOutcome outcome, boolean isExcused, String cause) {}
 
   Key key() {
-    return new Key(outcome, mayBeHost, cause);
+    return new Key(outcome, isExcused, cause);
   }
 
   /// Returns whether a single such run prevents a pass. A history on which the checker gives up may
   /// well be an invalid one.
   public boolean preventsPass() {
-    return outcome == RunOutcome.UNKNOWN || (outcome == RunOutcome.INCONCLUSIVE && !mayBeHost);
+    return outcome == RunOutcome.UNKNOWN || (outcome == RunOutcome.INCONCLUSIVE && !isExcused);
   }
 
   public Undecided savedAs(Optional<String> name) {
-    return new Undecided(outcome, mayBeHost, cause, reason, runs, firstRun, name);
+    return new Undecided(outcome, isExcused, cause, reason, runs, firstRun, name);
+  }
+
+  Undecided excused() {
+    return new Undecided(outcome, true, cause, reason, runs, firstRun, directory);
   }
 
   Undecided plus(Undecided other) {
@@ -45,7 +50,7 @@ public record Undecided(
         ? other.plus(this)
         : new Undecided(
             outcome,
-            mayBeHost,
+            isExcused,
             cause,
             reason,
             runs + other.runs,

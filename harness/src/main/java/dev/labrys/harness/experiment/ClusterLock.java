@@ -3,6 +3,7 @@ package dev.labrys.harness.experiment;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.RunTag;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
@@ -15,7 +16,8 @@ record ClusterLock(Client client, Value owner) implements Closeable {
   private static final String MODEL = "cas-register";
   private static final Value KEY = Value.of("claim");
   private static final Value FREE = Value.of("free");
-  private static final Value DONE = Value.of(true);
+  private static final int MAX_CLAIMS = 10;
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /// Acquires the lock for this process. A stale lock left by a terminated local process is
@@ -26,25 +28,35 @@ record ClusterLock(Client client, Value owner) implements Closeable {
   static ClusterLock acquire(Client client) throws IOException {
     ClusterLock claim = new ClusterLock(client, Value.of(RunTag.next().text()));
     try {
-      Value previous = read(client);
-      if (isHeld(previous)) {
-        throw new IOException(
-            "another run is testing this cluster; if it has finished, `labrys clean --all"
-                + " FILE` releases its claim");
-      }
-      Reply reply = claim.replace(previous, claim.owner);
-      boolean isAcquired =
-          reply.outcome() instanceof Outcome.Ok(Value swapped) && swapped.equals(DONE);
-      // A system without compare-and-set rejects the request and is tested without a lock.
-      boolean isRejected = reply.outcome() instanceof Outcome.Failed;
-      if (!isAcquired && !isRejected && !read(client).equals(claim.owner)) {
-        throw new IOException("another run has just started testing this cluster");
-      }
+      claim.claim();
       return claim;
     } catch (IOException | RuntimeException e) {
       client.close();
       throw e;
     }
+  }
+
+  /// Repeats the claim until it is read back. No reply to the claim itself proves anything: it may
+  /// have been refused only for the moment, or may still take effect.
+  private void claim() throws IOException {
+    String refusal = "";
+    for (int attempt = 0; attempt < MAX_CLAIMS; attempt++) {
+      Value previous = read(client);
+      if (previous.equals(owner)) {
+        return;
+      }
+      if (isHeld(previous)) {
+        throw new IOException(
+            "another run is testing this cluster; if it has finished, `labrys clean --all FILE` releases its claim");
+      }
+      Reply reply = replace(previous, owner);
+      if (!(reply.outcome() instanceof Outcome.Ok)) {
+        refusal = reply.remark();
+        Await.sleep(RETRY_INTERVAL);
+      }
+    }
+    throw new IOException(
+        "can't take the lock of the cluster, which needs compare-and-set: " + refusal);
   }
 
   /// Returns the current value of the lock.

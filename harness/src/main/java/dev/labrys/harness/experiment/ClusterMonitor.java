@@ -72,7 +72,8 @@ final class ClusterMonitor implements AutoCloseable {
       cluster.nodes().forEach(node -> recordVersion(node, runbook.initial()));
       cluster.as(Cluster.Operated.class).onReleaseChange(this::recordVersion);
     }
-    if (cluster instanceof Cluster.Local local) {
+    if (cluster instanceof Cluster.Monitored local) {
+      local.onStopTimeout(node -> recorder.record(new Entry.StopTimedOut(node.name())));
       local.onStartTimeout((node, time) ->
           recorder.record(
               new Entry.StartTimedOut(node.name(), timeline.nowNanos() - time.toNanos())));

@@ -4,12 +4,14 @@ import dev.labrys.cluster.Program;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.systemfile.Workspace;
 import dev.labrys.harness.systemfile.artifacts.BuildMode;
+import java.io.IOException;
 import java.util.Map;
 
 /// Provides the [Driver] of each cluster, and owns the builds and child processes that their runs
 /// share. A command opens one, and closes it after its last run. This class is thread-safe.
 public final class Drivers implements AutoCloseable {
   private final Workspace workspace;
+  private final HostPool hosts = new HostPool();
 
   public Drivers() {
     this(new Workspace());
@@ -36,7 +38,10 @@ public final class Drivers implements AutoCloseable {
     plan.requireSupportedDeployment();
     return switch (plan.deployment()) {
       case SIMULATION -> new SimulationDriver(plan, workspace);
-      case PROCESSES -> new ProcessDriver(plan, workspace);
+      case PROCESSES ->
+          plan.hosts().isEmpty()
+              ? new ProcessDriver(plan, workspace)
+              : new HostsDriver(plan, workspace, hosts);
       case CONTAINERS ->
           plan.tested()
               .compose()
@@ -59,5 +64,10 @@ public final class Drivers implements AutoCloseable {
   @Override
   public void close() {
     workspace.close();
+    try {
+      hosts.close();
+    } catch (IOException _) {
+      // A host that can't be reached removes the copies by itself, when its lease expires.
+    }
   }
 }

@@ -5,6 +5,7 @@ import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.history.record.Topology;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /// The plan of a run, fitted to its length and to the faults that its cluster supports.
@@ -105,7 +107,15 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
 
   private static Feasible feasible(
       Plan.Task.Random random, Experiment experiment, Capabilities capabilities) {
-    Feasible feasible = Feasible.of(random.faults(), capabilities);
+    ClusterPlan cluster = experiment.cluster();
+    Feasible supported = Feasible.of(random.faults(), capabilities);
+    Feasible feasible =
+        cluster
+            .majorityProtection()
+            .map(consent ->
+                supported.sparingMajority(
+                    cluster.nodeNames(), "it would take the majority; " + consent))
+            .orElse(supported);
     if (random.isAuto()) {
       return feasible.toleratedBy(
           experiment.cluster().tested().name(), experiment.cluster().notTolerated());
@@ -113,6 +123,11 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
     List<RandomFaults> required =
         random.faults().stream().map(kind -> kind.withPossibleDefaults(capabilities)).toList();
     Feasible.requireNone(Feasible.of(required, capabilities).unsupported());
+    Feasible.requireNone(
+        feasible.unsupported().stream()
+            .filter(kind ->
+                random.faults().stream().anyMatch(asked -> asked.name().equals(kind.name())))
+            .toList());
     return feasible;
   }
 
@@ -127,6 +142,30 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
   static long quietNanos(Experiment experiment) {
     long defaultNanos = experiment.load().time().toNanos() - experiment.quietNanos();
     return Math.max(defaultNanos, experiment.nemesis().plan().ending().quietNanos());
+  }
+
+  /// Returns how far the faults may extend the run, because none is cut short.
+  static long overrunNanos(Experiment experiment) {
+    AtomicLong nanos =
+        new AtomicLong(Math.max(0, experiment.planNanos() - experiment.quietNanos()));
+    Plan _ =
+        experiment
+            .nemesis()
+            .plan()
+            .mapRandom(random -> {
+              // Each kind may be injected again, if it has had no effect.
+              random
+                  .faults()
+                  .forEach(kind ->
+                      nanos.addAndGet(
+                          (Run.Phases.MAX_INJECTIONS + 1) * kind.duration().maxNanos()));
+              return random;
+            });
+    // A cluster that must keep its majority gets time to recover from each fault.
+    return nanos.get()
+        + (experiment.cluster().running().isPresent()
+            ? 10 * experiment.load().time().toNanos()
+            : 0);
   }
 
   private static void requireWithinRun(Experiment experiment) {
@@ -188,6 +227,15 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
             throw new InvalidInputException(
                 "%s has no command '%s' with these settings; it has %s"
                     .formatted(cluster.tested().name(), name, cluster.commands()));
+          }
+          boolean damagesData =
+              cluster.commands().stream()
+                  .anyMatch(command -> name.selects(command) && command.damage().isPresent());
+          Optional<String> consent =
+              cluster.running().flatMap(file -> file.missing(ClusterFile.Consent.DATA_LOSS));
+          if (damagesData && consent.isPresent()) {
+            throw new UnsupportedOperationException(
+                "the command '%s' destroys data: %s".formatted(name, consent.get()));
           }
         });
   }

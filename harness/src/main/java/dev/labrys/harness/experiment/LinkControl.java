@@ -7,7 +7,8 @@ import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunEvents;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /// The control for the network faults of a real run: while all links between the nodes are cut, no
@@ -94,6 +96,13 @@ public final class LinkControl {
     context.progress().step("checking that the nodes can't bypass their links");
     OperationRecorder unrecorded =
         new OperationRecorder(Recorder.to(_ -> {}, timeline::nowNanos), false);
+    Optional<NodeId> silent = silentNode(Optional.empty());
+    if (silent.isPresent()) {
+      recorder.record(
+          new Entry.Deviation(
+              "the links were not tested, because %s does not answer".formatted(silent.get())));
+      return;
+    }
     Optional<ClusterFile> existing = context.experiment().cluster().running();
     try (ClientPool pool = connect.apply(unrecorded)) {
       pool.onRequest(request -> {
@@ -112,6 +121,16 @@ public final class LinkControl {
         recorder.record(new Entry.Deviation("writes did not resume after the test of the links"));
       }
     }
+  }
+
+  /// Returns a node that the majority of the cluster may need, and that does not answer.
+  private Optional<NodeId> silentNode(Optional<NodeId> isolated) {
+    return cluster.constraints().minUntouched() == 0
+        ? Optional.empty()
+        : cluster.nodes().stream()
+            .filter(
+                node -> !isolated.equals(Optional.of(node)) && !cluster.answers(node, STATUS_DELAY))
+            .findFirst();
   }
 
   private Entry.LinkTest test() throws IOException, InterruptedException {
@@ -145,15 +164,25 @@ public final class LinkControl {
     if (chosen.isEmpty()) {
       return Entry.LinkTest.IMPOSSIBLE;
     }
-    cluster.network(isolating(List.of(chosen.get()), cluster));
-    // The node may still have messages in its buffers.
-    Thread.sleep(STATUS_DELAY);
-    Optional<Long> before = commitIndex(chosen.get());
-    if (!awaitNewWrite()) {
+    if (silentNode(Optional.empty()).isPresent()) {
       return Entry.LinkTest.UNDECIDED;
     }
+    cluster.network(isolating(List.of(chosen.get()), cluster));
+    BooleanSupplier isEndangered = () -> silentNode(chosen).isPresent();
+    // The node may still have messages in its buffers.
+    if (Await.until(STATUS_DELAY, isEndangered::getAsBoolean)) {
+      return Entry.LinkTest.UNDECIDED;
+    }
+    Optional<Long> before = commitIndex(chosen.get());
+    long fromNanos = timeline.nowNanos();
+    Await.until(
+        Duration.ofNanos(MAX_BOUNDS * recorder.events().setup().recoveryNanos()),
+        () -> lastWriteNanos.get() > fromNanos || isEndangered.getAsBoolean());
     // A follower learns of a commit only with the leader's next message.
-    Thread.sleep(STATUS_DELAY);
+    if (lastWriteNanos.get() <= fromNanos
+        || Await.until(STATUS_DELAY, isEndangered::getAsBoolean)) {
+      return Entry.LinkTest.UNDECIDED;
+    }
     // Some servers report no status while they are cut off.
     boolean hasAdvanced =
         before.flatMap(old -> commitIndex(chosen.get()).filter(index -> index > old)).isPresent();

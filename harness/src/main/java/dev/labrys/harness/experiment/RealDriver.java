@@ -7,9 +7,8 @@ import java.io.IOException;
 import java.util.Set;
 
 /// A driver whose nodes run in real time.
-
 public sealed interface RealDriver extends Driver
-    permits ProcessDriver, ContainerDriver, ComposeDriver, RunningDriver {
+    permits ProcessDriver, HostsDriver, ContainerDriver, ComposeDriver, RunningDriver {
   int CLUSTERS_PER_CPU = 3;
   int MAX_CLUSTERS = 8;
 

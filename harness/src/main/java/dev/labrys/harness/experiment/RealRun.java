@@ -81,7 +81,8 @@ final class RealRun {
         experiment.cluster().running().isPresent()
             ? "connecting to " + experiment.cluster().deploymentText()
             : "starting %s as %s"
-                .formatted(experiment.cluster().nodesText(), experiment.cluster().deployment()));
+                .formatted(
+                    experiment.cluster().nodesText(), experiment.cluster().deploymentText()));
     StartedCluster started = start();
     openCluster.set(started);
     try (Closeable _ = this::cleanUp) {
@@ -202,13 +203,13 @@ final class RealRun {
     Files.delete(notes);
   }
 
-  /// Closes the cluster. For an existing cluster, a failed cleanup does not prevent judging the
-  /// run, because unhealed faults are recorded in the history.
+  /// Closes the cluster. On other machines, a failed cleanup does not prevent judging the run:
+  /// unhealed faults are in the history, and a host that can't be reached cleans up by itself.
   private void close(StartedCluster started) throws IOException {
     try {
       started.close();
     } catch (IOException e) {
-      if (!started.isExternal()) {
+      if (!started.isExternal() && experiment.cluster().hosts().isEmpty()) {
         throw e;
       }
       progress.anomaly("cleanup of the cluster failed: " + e.getMessage());
@@ -287,7 +288,9 @@ final class RealRun {
       boolean expectsEvents = expectsEvents(started, recorder);
       try (RealTimeline timeline = new RealTimeline(origin, bug::set);
           NodeEvents _ = new NodeEvents(context, folder, recorder, expectsEvents);
-          HostMonitor _ = new HostMonitor(started.cluster(), folder.history(), recorder, origin)) {
+          HostMonitor _ =
+              new HostMonitor(
+                  started.cluster(), folder.history(), recorder, origin, context::stop)) {
         Run.Phases phases =
             new Run.Phases(
                 context,
@@ -335,7 +338,7 @@ final class RealRun {
     if (!started.program().writesEvents()) {
       return false;
     }
-    if (started.cluster() instanceof Cluster.Local local && local.receivesEvents()) {
+    if (started.cluster() instanceof Cluster.Monitored local && local.receivesEvents()) {
       return true;
     }
     recorder.record(

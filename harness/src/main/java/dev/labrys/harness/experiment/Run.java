@@ -254,7 +254,7 @@ public final class Run {
     private static final Set<String> KEY_VALUE_WORKLOADS = Set.of("register", "cas-register");
 
     /// How often [#injectMissing] tries each kind of fault.
-    private static final int MAX_INJECTIONS = 3;
+    static final int MAX_INJECTIONS = 3;
 
     private final RunContext context;
     private final Cluster cluster;
@@ -431,6 +431,9 @@ public final class Run {
               new Entry.Deviation(
                   context.isStopped() ? FaultPlan.ENDED_EARLY : FaultPlan.PLAN_UNFINISHED));
         }
+        if (plan.ending().isOpen()) {
+          awaitTimedFaults(shouldStop);
+        }
         await(() -> shouldStop.getAsBoolean() || !probe.holdsPlan());
         injectMissing(faults.selections(), shouldStop);
         heal();
@@ -454,6 +457,15 @@ public final class Run {
       }
     }
 
+    /// Extends the run until each fault has lasted as long as was planned.
+    private void awaitTimedFaults(BooleanSupplier shouldStop) throws InterruptedException {
+      if (nemesis.hasTimedFault()) {
+        progress.step("extending the run until its faults have lasted for their duration");
+        await(() -> shouldStop.getAsBoolean() || !nemesis.hasTimedFault());
+        progress.step("testing");
+      }
+    }
+
     /// Injects each kind of fault that random times have left out, or that has not had an effect.
     private void injectMissing(List<RandomFaults> selections, BooleanSupplier shouldStop)
         throws InterruptedException {
@@ -466,11 +478,11 @@ public final class Run {
             attempt++) {
           int entry = nemesis.newEntry();
           Future<Incident> injection =
-              nemesis.inject(
+              nemesis.injectWhenReady(
                   entry, selection.faults().get(random.nextInt(selection.faults().size())));
           await(() -> shouldStop.getAsBoolean() || injection.isDone());
-          pause(Math.min(selection.duration().minNanos(), experiment.quietNanos()), shouldStop);
-          Future<Incident> _ = nemesis.heal(entry);
+          pause(selection.duration().minNanos(), shouldStop);
+          Future<List<String>> _ = nemesis.heal(entry);
           pause(recorder.events().setup().electionNanos(), shouldStop);
         }
       }

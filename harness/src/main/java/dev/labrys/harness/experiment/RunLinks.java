@@ -14,7 +14,9 @@ import dev.labrys.nemesis.links.LinkProxies;
 import dev.labrys.nemesis.toxiproxy.Toxiproxy;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 
 /// The network links of a run and the proxy server that provides them.
@@ -29,7 +31,7 @@ public record RunLinks(Links links, Closeable proxyServer) implements Closeable 
   public static RunLinks open(LinkPlan plan, Optional<String> framing, Seed seed)
       throws IOException {
     return switch (plan) {
-      case LinkPlan.Embedded _ -> embedded(framing, seed);
+      case LinkPlan.Embedded _ -> embedded(framing, seed, Optional.empty());
       case LinkPlan.Contained(String image) -> contained(image, framing);
       case LinkPlan.Kernel _ -> new RunLinks(KernelLinks.begin(), () -> {});
       case LinkPlan.Server(Address api) ->
@@ -62,8 +64,12 @@ public record RunLinks(Links links, Closeable proxyServer) implements Closeable 
     }
   }
 
-  private static RunLinks embedded(Optional<String> framing, Seed seed) throws IOException {
+  /// @param senders the only other machines that may connect to the proxies, if they listen beyond
+  ///   this one
+  static RunLinks embedded(Optional<String> framing, Seed seed, Optional<Set<InetAddress>> senders)
+      throws IOException {
     Toxiproxy proxies = Toxiproxy.start(name -> seed.stream("proxies " + name));
+    senders.ifPresent(proxies::acceptOnly);
     try {
       return new RunLinks(withFraming(framing, LinkProxies.in(proxies, "run")), proxies::close);
     } catch (IOException | RuntimeException e) {
@@ -85,6 +91,17 @@ public record RunLinks(Links links, Closeable proxyServer) implements Closeable 
       server.close();
       throw e;
     }
+  }
+
+  /// Returns these links, which also close `last` after their server.
+  RunLinks closing(Closeable last) {
+    return new RunLinks(
+        links,
+        () -> {
+          try (last) {
+            proxyServer.close();
+          }
+        });
   }
 
   @Override

@@ -4,44 +4,54 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client.Routing;
-import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.cluster.existing.ClusterFile;
+import dev.labrys.cluster.existing.ExistingCluster;
+import dev.labrys.cluster.existing.ExistingNodes;
+import dev.labrys.cluster.existing.ShellNodes;
 import dev.labrys.cluster.host.BestEffort;
-import dev.labrys.cluster.running.ClusterFile;
-import dev.labrys.cluster.running.Pods;
-import dev.labrys.cluster.running.RunningCluster;
+import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.TemporaryFolders;
+import dev.labrys.cluster.kubernetes.Pods;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.systemfile.Workspace;
 import dev.labrys.history.Seed;
+import dev.labrys.nemesis.links.ExistingProxies;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /// Uses a cluster that Labrys did not start. Each run locks it, and uses only keys with its own
 /// prefix.
 public record RunningDriver(ClusterPlan plan, ClusterFile file, Workspace workspace)
     implements RealDriver {
-  static final String KEY_PREFIX = "labrys/";
+  public static final String KEY_PREFIX = "labrys/";
 
   @Override
   public void check() {
-    Program _ = program(KEY_PREFIX);
+    List<Runbook.Step> _ = setup(program(KEY_PREFIX));
   }
 
   @Override
   public Capabilities capabilities() throws IOException {
-    return RunningCluster.probe(file, program(KEY_PREFIX));
+    Path logs = new TemporaryFolders().create("probe");
+    try (Closeable _ = TemporaryFolders.deleteLater(logs);
+        ExistingCluster cluster = connect(program(KEY_PREFIX), logs)) {
+      return cluster.capabilities();
+    }
   }
 
   @Override
@@ -54,44 +64,68 @@ public record RunningDriver(ClusterPlan plan, ClusterFile file, Workspace worksp
     return 1;
   }
 
+  /// Connects to the cluster, and probes it without changing it.
+  ///
+  /// @param logs the folder for the logs of the nodes
+  public ExistingCluster connect(Program program, Path logs) throws IOException {
+    ExistingNodes nodes =
+        file.kubernetes().isPresent()
+            ? Pods.connect(file, program, logs)
+            : ShellNodes.connect(
+                file, program, logs, lease -> new ExistingProxies(file.proxies(), lease));
+    try {
+      return new ExistingCluster(file, nodes, program, logs);
+    } catch (IOException | RuntimeException e) {
+      BestEffort.closeAfter(e, nodes);
+      throw e;
+    }
+  }
+
+  /// Nothing is written before the run has the lock, and the lock is released last.
   @Override
   public StartedCluster start(RunFolder folder, Seed seed, Set<Capability> needs)
       throws IOException {
     file.credentials().requireReadable();
     Program program = program(KEY_PREFIX + folder.name() + "/");
-    Pods pods = Pods.connect(file);
+    Program lockProgram = program(KEY_PREFIX);
+    Deque<Closeable> steps = new ArrayDeque<>(List.of(StartedCluster.closer(lockProgram)));
+    Closeable removal = () -> BestEffort.forEach(steps, Closeable::close);
     try {
-      return claim(program, pods, RunningCluster.open(pods, program, folder.nodes()));
+      ExistingCluster cluster = connect(program, Files.createDirectories(folder.nodes()));
+      steps.push(cluster::close);
+      requireAccess(program, cluster);
+      if (isLockable()) {
+        steps.push(
+            ClusterLock.acquire(StartedCluster.client(lockProgram, cluster, 0, Routing.LEADER)));
+      }
+      steps.push(() -> removeKeys(program, cluster));
+      steps.push(cluster::release);
+      cluster.acquire();
+      StartedCluster.setUp(program, cluster, setup(program));
+      return new StartedCluster(removal, program, cluster, Optional.empty());
     } catch (IOException | RuntimeException e) {
+      BestEffort.closeAfter(e, removal);
       BestEffort.closeAfter(e, StartedCluster.closer(program));
-      pods.close();
       throw e;
     }
   }
 
-  private StartedCluster claim(Program program, Pods pods, Cluster cluster) throws IOException {
-    Program lockProgram = program(KEY_PREFIX);
-    try {
-      requireAccess(program, cluster);
-      StartedCluster.setUp(program, cluster);
-      Closeable lock =
-          isLockable()
-              ? ClusterLock.acquire(StartedCluster.client(lockProgram, cluster, 0, Routing.LEADER))
-              : () -> {};
-      Closeable resources =
-          () -> {
-            try (pods;
-                Closeable _ = StartedCluster.closer(lockProgram);
-                lock) {
-              removeKeys(program, addresses(pods));
-            }
-          };
-      return new StartedCluster(resources, program, cluster, Optional.empty());
-    } catch (IOException | RuntimeException e) {
-      BestEffort.closeAfter(e, cluster::close);
-      BestEffort.closeAfter(e, StartedCluster.closer(lockProgram));
-      throw e;
+  /// Returns the setup steps to perform.
+  ///
+  /// @throws InvalidInputException if the system has steps of its own, about which the file says
+  ///   nothing
+  private List<Runbook.Step> setup(Program program) {
+    List<Runbook.Step> steps = program.runbook().setup();
+    if (file.allows(ClusterFile.Consent.SETUP)) {
+      return steps;
     }
+    Optional<Runbook.Step> foreign = steps.stream().filter(step -> !step.isOwn()).findFirst();
+    if (foreign.isPresent() && !file.skipsSetup()) {
+      throw new InvalidInputException(
+          "%s may change data outside %s: add 'allow-setup: %s' to %s, or 'allow-setup: no' if the cluster is set up already"
+              .formatted(foreign.get().name(), KEY_PREFIX, file.name(), file.file().getFileName()));
+    }
+    return steps.stream().filter(Runbook.Step::isOwn).toList();
   }
 
   /// Returns whether the system has keys, one of which holds the [ClusterLock].
@@ -99,12 +133,17 @@ public record RunningDriver(ClusterPlan plan, ClusterFile file, Workspace worksp
     return plan.operations().hasKeyValue();
   }
 
-  private static void requireAccess(Program program, Cluster cluster) throws IOException {
+  private void requireAccess(Program program, ExistingCluster cluster) throws IOException {
     for (NodeId node : cluster.nodes()) {
+      Address client = cluster.address(node, new Party.Clients());
+      if (!client.isOpen()) {
+        throw new IOException(
+            "%s of %s does not accept connections at %s: start it, or correct %s"
+                .formatted(node, file.name(), client, file.file()));
+      }
       try {
         if (program instanceof Program.KeyPrefix keys) {
-          keys.checkAccess(
-              node, cluster.as(Cluster.Addressable.class).address(node, new Party.Clients()));
+          keys.checkAccess(node, client);
         }
       } catch (IOException e) {
         throw new IOException("cannot use %s: %s".formatted(node, e.getMessage()), e);
@@ -115,38 +154,35 @@ public record RunningDriver(ClusterPlan plan, ClusterFile file, Workspace worksp
   /// Removes the faults and keys that earlier runs left in an existing cluster.
   ///
   /// @param isForced whether to proceed even if a run may be active
-  /// @return a description of each item that was cleaned up
-  public List<String> clean(boolean isForced) throws IOException {
+  /// @param cleaned receives a description of each item that was cleaned up
+  public void clean(boolean isForced, Consumer<String> cleaned) throws IOException {
     Program program = program(KEY_PREFIX);
-    try (Pods pods = Pods.connect(file);
+    Path logs = new TemporaryFolders().create("clean");
+    try (Closeable _ = TemporaryFolders.deleteLater(logs);
+        ExistingCluster cluster = connect(program, logs);
         Closeable _ = StartedCluster.closer(program)) {
-      SequencedMap<NodeId, Address> nodes = addresses(pods);
+      // The faults come first, because they may keep the cluster from answering.
+      BestEffort.forEach(
+          cluster.connection().leftovers(),
+          leases -> leases.remove(isForced ? CleanupScope.ALL : CleanupScope.ORPHANS, cleaned));
       if (isLockable()) {
-        ClusterLock.releaseStale(program.client(nodes, Routing.LEADER), isForced);
+        ClusterLock.releaseStale(
+            StartedCluster.client(program, cluster, 0, Routing.LEADER), isForced);
       }
-      List<String> cleaned = new ArrayList<>(RunningCluster.clean(pods));
-      cleaned.add(
-          removeKeys(program, nodes)
+      cleaned.accept(
+          removeKeys(program, cluster)
               ? "all keys under " + KEY_PREFIX
               : "the claim of a run; its keys under %s were not removed".formatted(KEY_PREFIX));
-      return cleaned;
     }
   }
 
-  private static SequencedMap<NodeId, Address> addresses(Pods pods) {
-    SequencedMap<NodeId, Address> nodes = new LinkedHashMap<>();
-    pods.file().nodes().forEach((name, host) -> nodes.put(name, host.client()));
-    return nodes;
-  }
-
   /// Removes the program's keys, trying each node until one succeeds.
-  private static boolean removeKeys(Program program, Map<NodeId, Address> nodes)
-      throws IOException {
+  private static boolean removeKeys(Program program, ExistingCluster cluster) throws IOException {
     IOException lastFailure = new IOException("the cluster has no nodes");
-    for (Map.Entry<NodeId, Address> node : nodes.entrySet()) {
+    for (NodeId node : cluster.nodes()) {
       try {
         return program instanceof Program.KeyPrefix keys
-            && keys.removeKeys(node.getKey(), node.getValue());
+            && keys.removeKeys(node, cluster.address(node, new Party.Clients()));
       } catch (IOException e) {
         lastFailure = e;
       }

@@ -10,8 +10,8 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.existing.ExistingCluster;
 import dev.labrys.cluster.host.BestEffort;
-import dev.labrys.cluster.running.RunningCluster;
 import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
@@ -33,8 +33,9 @@ import java.util.stream.Stream;
 /// A real cluster that is ready for clients. If the run started it, this also owns its links.
 public final class StartedCluster implements AutoCloseable {
 
-  /// The links of the cluster or, for an existing cluster, the run's keys and lock.
-  private final Closeable resources;
+  /// Closes the cluster, and what the run holds besides: its links, or the keys and the lock of an
+  /// existing cluster.
+  private final Closeable removal;
 
   private final Program program;
   private final Cluster cluster;
@@ -42,15 +43,15 @@ public final class StartedCluster implements AutoCloseable {
   /// Identifies the image of the nodes, if they run in one.
   private final Optional<String> image;
 
-  StartedCluster(Closeable resources, Program program, Cluster cluster, Optional<String> image) {
-    this.resources = resources;
+  StartedCluster(Closeable removal, Program program, Cluster cluster, Optional<String> image) {
+    this.removal = removal;
     this.program = program;
     this.cluster = cluster;
     this.image = image;
   }
 
   /// Returns an action that releases the resources of a program, such as its gateways.
-  static Closeable closer(Program program) {
+  public static Closeable closer(Program program) {
     return program instanceof Closeable closeable ? closeable : () -> {};
   }
 
@@ -64,7 +65,12 @@ public final class StartedCluster implements AutoCloseable {
   static StartedCluster start(
       ClusterPlan plan, Seed seed, Program program, Optional<String> image, Starter nodes)
       throws IOException {
-    RunLinks links = RunLinks.open(plan.links(), plan.tested().framing(), seed);
+    return start(RunLinks.open(plan.links(), plan.tested().framing(), seed), program, image, nodes);
+  }
+
+  /// Starts nodes on open links, which the result owns.
+  static StartedCluster start(
+      RunLinks links, Program program, Optional<String> image, Starter nodes) throws IOException {
     try {
       Cluster cluster = nodes.start(links.links());
       try {
@@ -73,7 +79,15 @@ public final class StartedCluster implements AutoCloseable {
         BestEffort.closeAfter(e, cluster::close);
         throw e;
       }
-      return new StartedCluster(links, program, cluster, image);
+      return new StartedCluster(
+          () -> {
+            try (links) {
+              cluster.close();
+            }
+          },
+          program,
+          cluster,
+          image);
     } catch (IOException | RuntimeException e) {
       BestEffort.closeAfter(e, closer(program));
       BestEffort.closeAfter(e, links);
@@ -83,11 +97,14 @@ public final class StartedCluster implements AutoCloseable {
 
   /// Performs the setup steps of a system whose nodes are up.
   public static void setUp(Program program, Cluster cluster) throws IOException {
-    Runbook runbook = program.runbook();
-    if (!runbook.setup().isEmpty()) {
+    setUp(program, cluster, program.runbook().setup());
+  }
+
+  static void setUp(Program program, Cluster cluster, List<Runbook.Step> steps) throws IOException {
+    if (!steps.isEmpty()) {
       // Creating a client starts the gateways.
       try (Client _ = client(program, cluster, 0, Routing.LEADER)) {
-        runbook.perform(runbook.setup(), Runbook.nodesOf(cluster));
+        program.runbook().perform(steps, Runbook.nodesOf(cluster));
       }
     }
   }
@@ -98,7 +115,7 @@ public final class StartedCluster implements AutoCloseable {
 
   /// Returns whether this is an existing cluster, which outlives the run.
   boolean isExternal() {
-    return cluster instanceof RunningCluster;
+    return cluster instanceof ExistingCluster;
   }
 
   /// Returns the version that the system reports and the identity of its image, if there are any.
@@ -119,10 +136,12 @@ public final class StartedCluster implements AutoCloseable {
   /// Records the first crash message in each log that could not be followed during the run.
   void recordLoggedCrashes(RunRecorder recorder) throws IOException {
     for (NodeId node : cluster.nodes()) {
-      if (!program.crashMessages().isEmpty() && !(cluster instanceof Cluster.Supervised)) {
+      if (isExternal()) {
         Optional<Path> file = cluster.as(Cluster.Logs.class).log(node);
         if (file.isPresent()) {
-          new NodeLog(file.get(), program.crashMessages())
+          cluster
+              .as(Cluster.Monitored.class)
+              .liveLog(node)
               .takeCrashLine()
               .ifPresent(line ->
                   recorder.record(
@@ -157,7 +176,7 @@ public final class StartedCluster implements AutoCloseable {
     List<String> remarks = new ArrayList<>();
     for (NodeId node : cluster.nodes()) {
       long removed =
-          cluster instanceof Cluster.Local local ? local.liveLog(node).removedBytes() : 0;
+          cluster instanceof Cluster.Monitored local ? local.liveLog(node).removedBytes() : 0;
       if (removed > 0) {
         remarks.add(
             "the log of %s exceeded %d MiB: %d MiB were removed from its middle"
@@ -184,9 +203,8 @@ public final class StartedCluster implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (Closeable _ = closer(program);
-        resources) {
-      cluster.close();
+    try (Closeable _ = closer(program)) {
+      removal.close();
     }
   }
 }

@@ -42,7 +42,7 @@ public final class Watchdog {
       Duration totalTimeouts = experiment.nemesis().recovery().plus(experiment.load().timeout());
       return new Limits(
           Duration.ofMinutes(15),
-          time.plusNanos(FaultPlan.quietNanos(experiment))
+          time.plusNanos(FaultPlan.quietNanos(experiment) + FaultPlan.overrunNanos(experiment))
               .plus(totalTimeouts.multipliedBy(10))
               .plus(Audit.timeout(experiment))
               .plusMinutes(5),

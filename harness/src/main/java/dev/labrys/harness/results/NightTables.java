@@ -71,7 +71,7 @@ record NightTables(Nights.Stored tonight, Nights earlier) {
     }
     String place =
         switch (parts.getFirst().scope().deployment()) {
-          case PROCESSES -> "as local processes";
+          case PROCESSES -> "as processes";
           case CONTAINERS -> "in containers";
           case SIMULATION -> "in simulation";
           case RUNNING -> "in an existing cluster";

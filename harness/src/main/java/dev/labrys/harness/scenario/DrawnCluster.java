@@ -68,7 +68,7 @@ record DrawnCluster(
 
   /// Returns whether each fault must leave a majority of the nodes untouched.
   boolean sparesMajority() {
-    return plan.running().filter(file -> !file.allowMajorityLoss()).isPresent();
+    return plan.majorityProtection().isPresent();
   }
 
   /// Returns whether the system is simulated and its clients send only `get`, `put` and `cas`, as

@@ -10,7 +10,7 @@ import static dev.labrys.nemesis.Target.Role.MINORITY;
 import static dev.labrys.nemesis.Target.Role.MINORITY_WITHOUT_LEADER;
 import static dev.labrys.nemesis.Target.Role.MINORITY_WITH_LEADER;
 
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.nemesis.Fault;
 import java.util.List;

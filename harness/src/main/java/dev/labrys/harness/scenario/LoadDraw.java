@@ -1,7 +1,7 @@
 package dev.labrys.harness.scenario;
 
 import dev.labrys.cluster.Client;
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.SupportedWorkloads;
 import dev.labrys.harness.systemfile.SystemUnderTest;

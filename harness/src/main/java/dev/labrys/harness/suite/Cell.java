@@ -8,7 +8,9 @@ import dev.labrys.harness.experiment.spec.ExperimentBuilder;
 import dev.labrys.harness.results.Part;
 import dev.labrys.harness.systemfile.Control;
 import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.Plan;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// One cell of a suite's matrix: a campaign on one cluster.
@@ -27,7 +29,13 @@ public record Cell(
     Set<FaultKind> allowedFaults) {
 
   /// A workload, and faults in the syntax of `labrys run --faults`.
-  public record Mix(String workload, String faults) {
+  ///
+  /// @param file the plan, if `faults` is the path of one
+  public record Mix(String workload, String faults, Optional<Plan> file) {
+    public Mix(String workload, String faults) {
+      this(workload, faults, Optional.empty());
+    }
+
     /// Stands for the runs of a hunt, which draws both.
     static final Mix HUNT = new Mix("any", "hunt");
 
@@ -49,7 +57,7 @@ public record Cell(
     /// Returns a builder without any faults.
     ExperimentBuilder on(ClusterPlan cluster, Tuning tuning) {
       return Experiment.builder(cluster)
-          .name(workload + "-" + faults.replaceAll("[:=,].*", ""))
+          .name(workload + "-" + faults.replaceAll(file.isPresent() ? ".*/|[.].*" : "[:=,].*", ""))
           .workload(workload)
           .tuned(tuning)
           .lightLoad();

@@ -27,6 +27,7 @@ import dev.labrys.nemesis.Plan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -126,6 +127,12 @@ final class CellRun {
   private Experiment experiment(Cell.Mix mix) throws IOException {
     ExperimentBuilder builder =
         mix.on(cell.cluster(), cell.tuning()).huntContext(HuntContext.pinned(known));
+    if (mix.file().isPresent()) {
+      builder.nemesis(
+          new Experiment.NemesisPlan(
+              mix.file().get(), cluster.recovery(cell.tuning()), Experiment.Demand.EVERY_FAULT));
+      return builder.time(Collections.max(List.of(time, builder.build().timeForPlan()))).build();
+    }
     if (!mix.faults().equals(Cell.Mix.AVAILABILITY)) {
       return builder.faults("auto:" + mix.faults()).time(time).build();
     }
@@ -148,7 +155,7 @@ final class CellRun {
   private PlannedRun withTurnTime(PlannedRun run) {
     Experiment planned = run.experiment().get();
     Experiment experiment =
-        planned.nemesis().plan().ending().isOpen()
+        planned.nemesis().plan().ending().isOpen() && !planned.nemesis().plan().isTimed()
             ? planned.toBuilder().time(turnTime()).build()
             : planned;
     return new PlannedRun(run.id(), () -> experiment);

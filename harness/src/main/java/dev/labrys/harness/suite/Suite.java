@@ -70,7 +70,13 @@ public record Suite(
   ///
   /// @param shape what else tells its cluster from those of other entries
   private record Target(
-      ClusterPlan cluster, String name, String shape, Goal goal, Tuning tuning, YamlFields entry) {
+      ClusterPlan cluster,
+      String name,
+      String shape,
+      Goal goal,
+      Tuning tuning,
+      YamlFields entry,
+      Path directory) {
     /// Returns this target's entry if that has the field `name`, and otherwise `suite`.
     YamlFields sourceOf(String name, YamlFields suite) {
       return entry.fields().containsKey(name) ? entry : suite;
@@ -217,7 +223,12 @@ public record Suite(
     return cells.stream()
         .filter(cell -> cell.cluster().equals(cluster))
         .flatMap(cell -> cell.mixes().stream())
-        .flatMap(mix -> Plan.select(mix.faults(), cluster.electionTimeout()).faults().stream())
+        .flatMap(mix ->
+            mix
+                .file()
+                .orElseGet(() -> Plan.select(mix.faults(), cluster.electionTimeout()))
+                .faults()
+                .stream())
         .map(Fault::kind)
         .collect(Collectors.toSet());
   }
@@ -247,11 +258,8 @@ public record Suite(
                     .formatted(target.name(), String.join(", ", skipped)));
     Set<Cell.Mix> mixes = new LinkedHashSet<>();
     for (String workload : workloads) {
-      for (String faults :
-          target.sourceOf("faults", fields).items("faults", yaml -> faults(yaml, target))) {
-        mixes.add(
-            faults.equals(Cell.Mix.HUNT.faults()) ? Cell.Mix.HUNT : new Cell.Mix(workload, faults));
-      }
+      mixes.addAll(
+          target.sourceOf("faults", fields).items("faults", yaml -> mix(workload, yaml, target)));
     }
     if (mixes.isEmpty()) {
       throw target.entry().mapping().error("there is nothing to run: specify 'faults'");
@@ -291,6 +299,9 @@ public record Suite(
           selection.plan(system -> deployment.orElseGet(system::defaultDeployment), nodes);
       Settings _ = cluster.tested().resolve(cluster.withFirstAlternatives().settings());
       StringJoiner shape = new StringJoiner(", ").add(cluster.nodesText());
+      if (!cluster.hosts().isEmpty()) {
+        shape.add("on " + String.join(" ", cluster.hostNames()));
+      }
       Stream.of("deploy", "links", "image")
           .forEach(name -> fields.optional(name, YamlFields::text).ifPresent(shape::add));
       return new Target(
@@ -299,7 +310,8 @@ public record Suite(
           shape.toString(),
           goal,
           Tuning.parse(fields).or(defaults),
-          fields);
+          fields,
+          selection.directory());
     } catch (IllegalArgumentException e) {
       throw yaml.error(String.valueOf(e.getMessage()));
     } catch (IOException e) {
@@ -340,12 +352,25 @@ public record Suite(
     return name;
   }
 
-  private static String faults(Yaml yaml, Target target) {
+  private static Cell.Mix mix(String workload, Yaml yaml, Target target) {
     String faults = YamlFields.text(yaml);
-    if (!faults.equals(Cell.Mix.HUNT.faults())) {
-      YamlFields.parse(yaml, text -> RandomFaults.parse(text, target.cluster().electionTimeout()));
+    Duration election = target.cluster().electionTimeout();
+    if (faults.equals(Cell.Mix.HUNT.faults())) {
+      return Cell.Mix.HUNT;
     }
-    return faults;
+    if (!Plan.isPath(faults)) {
+      YamlFields.parse(yaml, text -> RandomFaults.parse(text, election));
+      return new Cell.Mix(workload, faults);
+    }
+    try {
+      Plan plan = Plan.read(target.directory().resolve(faults), election);
+      InvalidInputException.require(!plan.equals(Plan.NONE), "it contains no faults");
+      return new Cell.Mix(workload, faults, Optional.of(plan));
+    } catch (IOException e) {
+      throw yaml.error("can't read the plan " + e.getMessage());
+    } catch (InvalidInputException e) {
+      throw yaml.error("%s: %s".formatted(faults, e.getMessage()));
+    }
   }
 
   /// Returns combinations of the same system with settings that are known to be unsafe.
@@ -363,7 +388,8 @@ public record Suite(
                 target.shape(),
                 Goal.of(control),
                 target.tuning(),
-                target.entry());
+                target.entry(),
+                target.directory());
         String faults = control.faults().isEmpty() ? "" : " with " + control.faults();
         cells.add(
             broken.cell(
@@ -394,10 +420,19 @@ public record Suite(
   Origin origin() {
     List<String> arguments =
         deployment.map(kind -> List.of("--deploy", kind.toString())).orElse(List.of());
-    // The canaries come from system files, so the text alone does not determine the combinations.
+    // The canaries and the plans come from other files, so the text alone does not determine the
+    // combinations.
     String definition =
         text.replace("\r\n", "\n")
-            + cells.stream().map(cell -> "\n# " + cell.label()).collect(Collectors.joining());
+            + cells.stream()
+                .map(cell ->
+                    "\n# "
+                        + cell.label()
+                        + cell.mixes().stream()
+                            .flatMap(mix -> mix.file().stream())
+                            .map(Plan::text)
+                            .collect(Collectors.joining()))
+                .collect(Collectors.joining());
     return Origin.of(Origin.Kind.SUITE, name, definition, arguments, known);
   }
 }

@@ -1,6 +1,6 @@
 package dev.labrys.harness.suite;
 
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.campaign.Deadline;
 import dev.labrys.harness.campaign.Goal;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
@@ -77,7 +77,7 @@ final class Turns {
             && !run.part().verdict().isDecided());
   }
 
-  /// An existing cluster or a Compose file allows one run at a time.
+  /// An existing cluster, a Compose file, or the packet filters of hosts allow one run at a time.
   private boolean isClusterBusy(CellRun run) {
     return cluster(run).isPresent()
         && active.stream().map(Turns::cluster).anyMatch(cluster(run)::equals);
@@ -88,6 +88,10 @@ final class Turns {
     return cluster
         .running()
         .map(ClusterFile::name)
+        .or(() ->
+            cluster.needsExclusiveHosts()
+                ? Optional.of("packet filters of hosts")
+                : Optional.empty())
         .or(() -> cluster.tested().compose().map(spec -> spec.files().getFirst().toString()));
   }
 }

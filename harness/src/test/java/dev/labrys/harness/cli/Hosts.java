@@ -1,16 +1,22 @@
 package dev.labrys.harness.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.labrys.cluster.Address;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.RemoteShell;
 import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.host.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,6 +29,15 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
 
   /// Starts hosts whose services run the given commands.
   static Hosts start(Path folder, Service service) throws IOException {
+    return start(folder, Optional.of(service));
+  }
+
+  /// Starts hosts without services.
+  static Hosts start(Path folder) throws IOException {
+    return start(folder, Optional.empty());
+  }
+
+  private static Hosts start(Path folder, Optional<Service> service) throws IOException {
     Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "this needs root");
     int hash = Objects.hash(RunTag.next());
     List<Subnet> taken = Subnet.ofThisMachine();
@@ -36,8 +51,9 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
             folder,
             "lt" + HexFormat.of().toHexDigits(hash),
             free.address(0).replaceAll("\\.0$", ""));
-    for (int number = 1; number <= COUNT; number++) {
-      Files.writeString(folder.resolve("n%d.service".formatted(number)), service.of(hosts, number));
+    for (int number = 1; service.isPresent() && number <= COUNT; number++) {
+      Files.writeString(
+          folder.resolve("n%d.service".formatted(number)), service.get().of(hosts, number));
     }
     try {
       hosts.script("up", hosts.id, folder.toString(), hosts.network, "" + COUNT);
@@ -101,21 +117,53 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
     return Files.writeString(folder.resolve("hosts.yaml"), text);
   }
 
-  /// Returns the packet filter rules of each host.
-  Map<Integer, String> packetRules() {
-    return IntStream.rangeClosed(1, COUNT)
-        .boxed()
-        .collect(
-            Collectors.toMap(
-                number -> number,
-                number -> {
-                  try {
-                    return ExternalCommand.run(
-                        "ip", "netns", "exec", id + "-" + number, "nft", "list", "tables");
-                  } catch (IOException failed) {
-                    return String.valueOf(failed.getMessage());
-                  }
-                }));
+  /// Starts Labrys in another process, whose `ssh` knows these hosts.
+  Process labrys(String... arguments) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(AbandonedRun.java(Labrys.class, arguments))
+            .directory(folder.toFile())
+            .redirectErrorStream(true);
+    builder.environment().put(RemoteShell.SSH_VARIABLE, "ssh -F " + folder.resolve("ssh.conf"));
+    return builder.start();
+  }
+
+  /// Returns all output of a process.
+  static String output(Process process) {
+    return process.inputReader().lines().collect(Collectors.joining("\n"));
+  }
+
+  /// Runs a command in the network of a host.
+  String run(int number, String... command) throws IOException {
+    return new ExternalCommand(
+            Stream.concat(Stream.of("ip", "netns", "exec", id + "-" + number), Stream.of(command))
+                .toList())
+        .output();
+  }
+
+  /// Returns the packet filters of all hosts, their files in `/var/tmp`, and the processes that
+  /// have started there.
+  List<String> leftovers() throws IOException {
+    List<String> found = new ArrayList<>();
+    for (int number = 1; number <= COUNT; number++) {
+      found.addAll(run(number, "nft", "list", "tables").lines().toList());
+      found.addAll(
+          run(number, "ls", "-A", folder.resolve("tmp" + number).toString()).lines().toList());
+      ExternalCommand.run("ip", "netns", "pids", id + "-" + number)
+          .lines()
+          .flatMap(pid ->
+              ProcessHandle.of(Long.parseLong(pid))
+                  .flatMap(process -> process.info().commandLine())
+                  .stream())
+          .filter(command -> command.contains("labrys-lease-"))
+          .forEach(found::add);
+    }
+    return found;
+  }
+
+  /// Waits until the hosts have undone everything.
+  void awaitClean() throws IOException {
+    Await.until(Duration.ofMinutes(1), () -> leftovers().isEmpty());
+    assertThat(leftovers()).isEmpty();
   }
 
   @Override

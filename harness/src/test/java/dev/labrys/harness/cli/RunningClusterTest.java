@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.HttpProbe;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,8 +16,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -102,8 +100,7 @@ final class RunningClusterTest {
           .startsWith("VALID  register on 3 nodes of etcd in the running cluster hosts")
           .contains("1 isolate, 1 kill, 1 pause", "every fault was injected");
       assertThat(wrong.out()).contains("\nINVALID  ");
-      assertThat(hosts.packetRules().values()).allMatch(String::isEmpty);
-      assertThat(timers()).isEmpty();
+      hosts.awaitClean();
       // Only the original key and the released claim remain.
       assertThat(keys(first)).contains("\"count\":\"2\"").contains(base64("labrys"));
     }
@@ -166,54 +163,79 @@ final class RunningClusterTest {
                 folder.resolve("faults.txt"),
                 "100ms..50s %s\n".formatted(faults.get(kill % faults.size())));
         Process runner =
-            runner("run", file.toString(), "--faults", schedule.toString(), "--time", "60s");
+            hosts.labrys("run", file.toString(), "--faults", schedule.toString(), "--time", "60s");
         try {
-          await(() -> !timers().isEmpty() || !runner.isAlive());
-          assertThat(runner.isAlive()).as(() -> output(runner)).isTrue();
+          await(() -> hasUndoCommand() || !runner.isAlive());
+          assertThat(runner.isAlive()).as(() -> Hosts.output(runner)).isTrue();
           if (kill == 0) {
-            assertThat(output(runner("run", file.toString())))
+            assertThat(Hosts.output(hosts.labrys("run", file.toString())))
                 .contains("another run is testing this cluster");
           }
         } finally {
           runner.destroyForcibly().onExit().join();
         }
 
-        // A timer renames its folder when it fires, and a listing at that moment can miss it.
-        await(() -> timers().isEmpty() && timers().isEmpty());
-
-        assertThat(hosts.packetRules().values()).allMatch(String::isEmpty);
+        hosts.awaitClean();
       }
-      assertThat(output(runner("systems", "check", file.toString())))
+      assertThat(Hosts.output(hosts.labrys("systems", "check", file.toString())))
           .doesNotContain("accepts no clients", "does not accept", "accepts clients")
           .contains("leads term", "follows in term");
     }
   }
 
-  private Process runner(String... arguments) throws IOException {
-    return new ProcessBuilder(AbandonedRun.java(Labrys.class, arguments))
-        .directory(folder.toFile())
-        .redirectErrorStream(true)
-        .start();
+  private boolean hasUndoCommand() throws IOException {
+    return !ExternalCommand.run(
+            "sh",
+            "-c",
+            "ls \"$0\"/tmp*/labrys-lease-*/undo/* 2>/dev/null || true",
+            folder.toString())
+        .isEmpty();
   }
 
-  private static String output(Process process) {
-    return process.inputReader().lines().collect(Collectors.joining("\n"));
-  }
+  @Test
+  void yieldsToANodeThatDiesOnItsOwn() throws IOException {
+    try (Hosts hosts = Hosts.start(folder, RunningClusterTest::etcd)) {
+      Path file = hosts.describe("etcd", 2379, "allow-faults: hosts\n");
+      Address first = new Address(hosts.address(1), 2379);
+      await(() -> post(first, "/v3/kv/put", "{\"key\":\"%s\",\"value\":\"%1$s\"}", "labrys"));
+      Path plan =
+          Files.writeString(
+              folder.resolve("faults.txt"), "1s..20s pause:target=n1\n21s..25s kill:target=n2");
+      Process runner =
+          hosts.labrys(
+              "run", file.toString(), "--faults", plan.toString(), "--time", "36s", "--verbose");
+      try {
+        await(() -> !first.reacts() || !runner.isAlive());
+        hosts.run(3, "sh", "-c", "kill -s KILL $(cat %s/n3.pid)".formatted(folder));
 
-  /// Returns the timers that are armed at the hosts, which share the files of this machine.
-  private static List<String> timers() {
-    List<String> found = new ArrayList<>();
-    try (DirectoryStream<Path> all =
-        Files.newDirectoryStream(Path.of("/tmp"), "labrys-undo-hosts@*")) {
-      all.forEach(each -> found.add(each.toString()));
-    } catch (IOException gone) {
-      found.add(gone.toString());
+        assertThat(Hosts.output(runner))
+            .contains("n3 fell silent", "n3 does not answer")
+            .doesNotContain("\nVALID", "liveness:");
+      } finally {
+        runner.destroyForcibly().onExit().join();
+      }
+      assertThat(post(first, "/v3/kv/put", "{\"key\":\"%s\",\"value\":\"%1$s\"}", "labrys"))
+          .isTrue();
+      assertThat(new Address(hosts.address(3), 2379).isOpen()).isFalse();
     }
-    return found;
   }
 
-  private static void await(BooleanSupplier condition) {
-    assertThat(Await.untilUninterruptibly(Duration.ofNanos(TIMEOUT_NANOS), condition::getAsBoolean))
+  @Test
+  void performsNoSetupStepWithoutConsent() throws IOException {
+    Files.writeString(
+        folder.resolve("mine.yaml"),
+        "{name: mine, extends: etcd, setup: [{request: put ready 1}]}");
+    Path file =
+        Files.writeString(
+            folder.resolve("cluster.yaml"),
+            "{name: hosts, system: mine.yaml, nodes: {n1: {client: '127.0.0.1:1'}}}");
+
+    assertThat(run(file, "--faults", "none").err())
+        .contains("add 'allow-setup: hosts' to cluster.yaml");
+  }
+
+  private static void await(Await.Condition<IOException> condition) throws IOException {
+    assertThat(Await.until(Duration.ofNanos(TIMEOUT_NANOS), condition))
         .as("condition met in time")
         .isTrue();
   }

@@ -9,7 +9,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.credentials.Tls;
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.spec.ClusterPlan;

@@ -2,10 +2,11 @@ package dev.labrys.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.KnownFinding;
@@ -77,7 +78,8 @@ final class YamlExamplesTest {
       Samples.DRIVERS
           .of(
               ClusterPlan.of(
-                  cluster.kubernetes().isPresent() ? cluster.withReplicas(3) : cluster,
+                  cluster.withPods(
+                      List.of(NodeId.numbered(1), NodeId.numbered(2), NodeId.numbered(3))),
                   Settings.NONE))
           .check();
     } else if (OTHER_TOOLS.stream().noneMatch(fields::containsKey)) {

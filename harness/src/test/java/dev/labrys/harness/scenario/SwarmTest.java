@@ -8,7 +8,7 @@ import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.campaign.RunExecutor;
 import dev.labrys.harness.experiment.Run;
 import dev.labrys.harness.experiment.Samples;
@@ -252,7 +252,7 @@ final class SwarmTest {
     return new Swarm(
         ClusterPlan.of(file, Settings.NONE),
         OptionalInt.empty(),
-        file.allowFaults() ? Capabilities.all() : Capabilities.none());
+        file.allows(ClusterFile.Consent.FAULTS) ? Capabilities.all() : Capabilities.none());
   }
 
   @Test

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Test hosts: network namespaces with an SSH server and a service each. Their bridge is in a separate
-# namespace, because this machine's firewall might filter it.
+# namespace, because this machine's firewall might filter it. Each host has its own /var/tmp, which is
+# FOLDER/tmpNUMBER, and the users root, admin (who may use sudo) and guest.
 #
 #   hosts.sh up ID FOLDER NETWORK COUNT   starts them at the addresses NETWORK.11, NETWORK.12, ...
 #   hosts.sh down ID FOLDER COUNT         stops them and their processes
@@ -11,7 +12,11 @@ up)
   id=$2 folder=$3 network=$4
   mkdir -p /run/sshd
   ssh-keygen -q -t ed25519 -N '' -f "$folder/key"
-  chmod 600 "$folder/key.pub"
+  chmod 755 "$folder"
+  { cat /etc/passwd && printf '%s:*:%s:%s::/:/bin/sh\n' admin 61001 61001 guest 61002 61002; } >"$folder/passwd"
+  echo 'admin ALL=(ALL) NOPASSWD: ALL' >"$folder/sudoers"
+  printf '%s\n' 'Defaults !fqdn, !pam_acct_mgmt, !pam_session' >>"$folder/sudoers"
+  chmod 440 "$folder/sudoers"
   printf '%s\n' 'Host *' "  IdentityFile $folder/key" '  User root' '  BatchMode yes' \
     '  StrictHostKeyChecking no' '  UserKnownHostsFile /dev/null' '  LogLevel ERROR' >"$folder/ssh.conf"
   ip netns add "$id"
@@ -33,9 +38,16 @@ up)
     printf '%s\n' "ListenAddress $address" "HostKey $folder/host$number" 'PidFile none' \
       "AuthorizedKeysFile $folder/key.pub" 'StrictModes no' 'PermitRootLogin yes' 'UsePAM no' \
       >"$folder/sshd$number.conf"
-    ip netns exec "$host" "$(command -v sshd || echo /usr/sbin/sshd)" -f "$folder/sshd$number.conf"
-    ip netns exec "$host" sh "$0" start "$folder" "n$number"
+    ip netns exec "$host" sh "$0" boot "$folder" "$number"
   done
+  ;;
+boot)
+  mkdir -m 1777 "$2/tmp$3"
+  mount --bind "$2/tmp$3" /var/tmp
+  mount --bind "$2/passwd" /etc/passwd
+  [ ! -f /etc/sudoers ] || mount --bind "$2/sudoers" /etc/sudoers
+  "$(command -v sshd || echo /usr/sbin/sshd)" -f "$2/sshd$3.conf"
+  [ ! -f "$2/n$3.service" ] || sh "$0" start "$2" "n$3"
   ;;
 down)
   for host in $(seq -f "$2-%g" "$4") "$2"; do

@@ -92,6 +92,16 @@ public sealed interface Entry {
   /// @param family the name of the command, without the value of `each`
   record CommandEnded(String family, boolean hasSucceeded) implements Entry {}
 
+  /// The fault with the ID `fault` is a step of a user's fault, which injects it again when it is
+  /// repeated.
+  record FaultNested(long fault) implements Entry {}
+
+  /// A user's fault has recorded a value for the check of a workload.
+  record ValueRecorded(String name, Value value) implements Entry {}
+
+  /// A node was still running long after it was asked to shut down, so it was killed.
+  record StopTimedOut(String node) implements Entry {}
+
   /// An upgrade or a downgrade has failed, or has moved the whole cluster.
   record RolloutEnded(String kind, boolean hasSucceeded) implements Entry {}
 
@@ -196,6 +206,9 @@ public sealed interface Entry {
       }
     }
   }
+
+  /// A machine of the nodes has become unreachable, which ends the run.
+  record HostLost(String reason) implements Entry {}
 
   /// The host has almost run out of a resource, such as `memory`.
   record HostExhausted(String resource) implements Entry {}

@@ -1,6 +1,5 @@
 package dev.labrys.nemesis.links;
 
-import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_NO_CONTENT;
 import static java.net.HttpURLConnection.HTTP_OK;
@@ -27,7 +26,7 @@ final class DynamicToxics implements Toxics {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  private final ProxyServer server;
+  private final EmbeddedServer server;
   private final Config config;
   private final String framing;
 
@@ -37,7 +36,7 @@ final class DynamicToxics implements Toxics {
   /// Creates the toxic state of a new proxy.
   ///
   /// @param framing the framing of the proxied messages, if known
-  DynamicToxics(ProxyServer server, Config config, String framing) {
+  DynamicToxics(EmbeddedServer server, Config config, String framing) {
     this.server = server;
     this.config = config;
     this.framing = framing;
@@ -71,14 +70,9 @@ final class DynamicToxics implements Toxics {
     applied.put(stream, desired);
   }
 
-  /// Returns whether the server has the toxics of the Labrys server.
-  static boolean isSupported(ProxyServer server, Config probe) throws IOException {
-    Response response = probe(server, probe, HOLD, JSON.createObjectNode());
-    return response.status() != HTTP_BAD_REQUEST && exists(response);
-  }
-
   /// Checks that the server can split a stream into messages of the given framing.
-  static void requireFraming(ProxyServer server, Config probe, String framing) throws IOException {
+  static void requireFraming(EmbeddedServer server, Config probe, String framing)
+      throws IOException {
     Response response =
         probe(server, probe, MESSAGES, JSON.createObjectNode().put("framing", framing));
     ProxyServer.expect(HTTP_OK, response);
@@ -86,7 +80,7 @@ final class DynamicToxics implements Toxics {
 
   /// Adds a toxic to a temporary proxy, and returns the response.
   private static Response probe(
-      ProxyServer server, Config probe, String type, ObjectNode attributes) throws IOException {
+      EmbeddedServer server, Config probe, String type, ObjectNode attributes) throws IOException {
     server.create(probe);
     try {
       return new DynamicToxics(server, probe, "").post("probe", type, Stream.UPSTREAM, attributes);

@@ -38,8 +38,8 @@ record EmbeddedServer(Toxiproxy toxiproxy) implements ProxyServer {
     return Optional.of(toxiproxy.usedStreams(proxy));
   }
 
-  @Override
-  public Response request(String method, String path, String json) {
+  /// Sends a request of the API, which also has the toxics that only this server knows.
+  Response request(String method, String path, String json) {
     return toxiproxy.request(method, path, json);
   }
 }

@@ -1,8 +1,6 @@
 package dev.labrys.nemesis.links;
 
 import dev.labrys.cluster.Address;
-import dev.labrys.cluster.host.HttpProbe;
-import dev.labrys.nemesis.toxiproxy.Toxiproxy.Response;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.FileNotFoundException;
@@ -12,10 +10,6 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,16 +25,13 @@ import java.util.concurrent.TimeoutException;
 
 /// A Toxiproxy server in another process, controlled through toxiproxy-java.
 ///
-/// That library has no timeouts, so every call goes through [#call]. It also has a fixed set of
-/// toxic types, so the additional toxics of a Labrys server are sent with [#request].
+/// That library has no timeouts, so every call goes through [#call].
 final class ExternalServer implements ProxyServer {
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
-  private static final int MAX_RESPONSE_BYTES = 1 << 23;
 
   private final Address api;
   private final Duration timeout;
   private final ToxiproxyClient client;
-  private final HttpClient http = HttpProbe.client(DEFAULT_TIMEOUT, Optional.empty());
 
   /// The proxies created through this object, by name.
   private final Map<String, Proxy> created = new ConcurrentHashMap<>();
@@ -59,6 +50,11 @@ final class ExternalServer implements ProxyServer {
   /// Returns the names of all proxies on the server, including those of other users.
   List<String> proxies() throws IOException {
     return call(client::getProxies).stream().map(Proxy::getName).toList();
+  }
+
+  /// Returns an existing proxy. Use it only within [#call].
+  Proxy find(String name) throws IOException {
+    return call(() -> client.getProxy(name));
   }
 
   /// Returns the handle of a proxy created through this object. Use it only within [#call].
@@ -106,18 +102,6 @@ final class ExternalServer implements ProxyServer {
   @Override
   public Optional<Set<String>> usedStreams(String proxy) {
     return Optional.empty();
-  }
-
-  @Override
-  public Response request(String method, String path, String json) throws IOException {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://" + api + path))
-            .method(method, HttpRequest.BodyPublishers.ofString(json))
-            .build();
-    HttpResponse<String> response =
-        call(() ->
-            http.send(request, BodyHandlers.limiting(BodyHandlers.ofString(), MAX_RESPONSE_BYTES)));
-    return new Response(response.statusCode(), response.body());
   }
 
   /// Runs a call to the server with the default timeout.

@@ -26,8 +26,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Routes links through Toxiproxy, with one proxy for each node port and each party that connects
-/// to it. The Toxiproxy can be embedded or external, and an external one can be Shopify's server or
-/// the Labrys server.
+/// to it. The Toxiproxy can be embedded or external. An external one needs only the standard
+/// toxics.
 ///
 /// Traffic from one node to another can use two proxies, because either node may have opened the
 /// connection: the upstream direction of the sender's proxy, and the downstream direction of the
@@ -59,15 +59,7 @@ public final class LinkProxies implements Links {
   /// The framing of peer messages; empty if it is unknown.
   private final Optional<String> framing;
 
-  private final Implementation implementation;
   private volatile Consumer<DirectedLink> interceptor = _ -> {};
-
-  /// The implementation of the server.
-  enum Implementation {
-    LABRYS,
-    /// Shopify's Toxiproxy, or any server with only the standard toxics.
-    ORIGINAL
-  }
 
   /// Identifies a proxy: `from` connects to a port of `to`.
   private record Link(Party from, Party to, Address port) {
@@ -78,9 +70,7 @@ public final class LinkProxies implements Links {
     }
   }
 
-  private LinkProxies(
-      ProxyServer server, String run, Optional<String> framing, Implementation implementation) {
-    this.implementation = implementation;
+  private LinkProxies(ProxyServer server, String run, Optional<String> framing) {
     this.framing = framing;
     this.server = server;
     this.run = run;
@@ -90,26 +80,14 @@ public final class LinkProxies implements Links {
   ///
   /// @param run an alphanumeric run ID, unique within that Toxiproxy
   public static LinkProxies in(Toxiproxy embedded, String run) {
-    return new LinkProxies(
-        new EmbeddedServer(embedded), run, Optional.empty(), Implementation.LABRYS);
+    return new LinkProxies(new EmbeddedServer(embedded), run, Optional.empty());
   }
 
   /// Creates links on the server whose API listens at `api`.
   ///
   /// @param run an alphanumeric run ID, unique on that server
-  /// @throws IOException if the server is unreachable
-  static LinkProxies at(Address api, String run) throws IOException {
-    ExternalServer server = new ExternalServer(api);
-    Implementation implementation =
-        DynamicToxics.isSupported(server, probe(run))
-            ? Implementation.LABRYS
-            : Implementation.ORIGINAL;
-    return new LinkProxies(server, run, Optional.empty(), implementation);
-  }
-
-  /// Returns new links that treat the server as `newImplementation`.
-  LinkProxies withImplementation(Implementation newImplementation) {
-    return new LinkProxies(server, run, framing, newImplementation);
+  static LinkProxies at(Address api, String run) {
+    return new LinkProxies(new ExternalServer(api), run, Optional.empty());
   }
 
   /// Returns a temporary proxy for testing what the server supports.
@@ -125,10 +103,10 @@ public final class LinkProxies implements Links {
       throw new IllegalStateException("the framing must be set before proxies are created");
     }
 
-    if (implementation == Implementation.LABRYS) {
-      DynamicToxics.requireFraming(server, probe(run), framing);
+    if (server instanceof EmbeddedServer embedded) {
+      DynamicToxics.requireFraming(embedded, probe(run), framing);
     }
-    return new LinkProxies(server, run, Optional.of(framing), implementation);
+    return new LinkProxies(server, run, Optional.of(framing));
   }
 
   /// Creates links on an external server that other runs may share. [ProxyLeftovers] finds the
@@ -136,6 +114,8 @@ public final class LinkProxies implements Links {
   ///
   /// @throws IOException if the server is unreachable or runs on another machine
   public static LinkProxies shared(Address api) throws IOException {
+    // An unreachable server must not be taken for one on another machine.
+    List<String> _ = new ExternalServer(api).proxies();
     try (LinkProxies probe = at(api, RunTag.next().text())) {
       Reachability.require(probe, api);
     }
@@ -156,11 +136,9 @@ public final class LinkProxies implements Links {
   @Override
   public Optional<String> messagesUnsupportedReason() {
     if (framing.isEmpty()) {
-      return Optional.of("the framing of peer messages is unknown");
+      return Optional.of("this needs the field 'framing' in the system file");
     }
-    return implementation == Implementation.LABRYS
-        ? Optional.empty()
-        : Optional.of(NO_MESSAGE_FAULTS);
+    return server instanceof EmbeddedServer ? Optional.empty() : Optional.of(NO_MESSAGE_FAULTS);
   }
 
   @Override
@@ -219,7 +197,7 @@ public final class LinkProxies implements Links {
   }
 
   private Toxics toxics(LinkProxy.Config config) throws IOException {
-    if (implementation == Implementation.ORIGINAL && server instanceof ExternalServer external) {
+    if (server instanceof ExternalServer external) {
       try {
         return PermanentToxics.of(external, config);
       } catch (IOException e) {
@@ -227,7 +205,7 @@ public final class LinkProxies implements Links {
         throw e;
       }
     }
-    return new DynamicToxics(server, config, framing.orElse(""));
+    return new DynamicToxics((EmbeddedServer) server, config, framing.orElse(""));
   }
 
   /// Applies the states to all links, continuing after failures.

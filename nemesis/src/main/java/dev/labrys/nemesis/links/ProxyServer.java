@@ -19,9 +19,6 @@ sealed interface ProxyServer permits EmbeddedServer, ExternalServer {
   /// them.
   Optional<Set<String>> usedStreams(String proxy) throws IOException;
 
-  /// Sends a raw API request, for the toxics that only the Labrys server has.
-  Response request(String method, String path, String json) throws IOException;
-
   /// Checks the status of a response.
   static void expect(int status, Response response) throws RejectedException {
     if (response.status() != status) {

@@ -4,11 +4,13 @@ import dev.labrys.nemesis.toxiproxy.internal.ApiException;
 import dev.labrys.nemesis.toxiproxy.internal.Limits;
 import dev.labrys.nemesis.toxiproxy.toxic.Toxic;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -19,6 +21,10 @@ final class Proxies {
   private final List<EventLoop> loops;
   private final Function<String, RandomGenerator> randoms;
   private final Metrics metrics;
+
+  /// The addresses from which connections are accepted; empty for all.
+  private volatile Optional<Set<InetAddress>> accepted = Optional.empty();
+
   private int createdCount;
 
   /// @param loops the event loops among which proxies are distributed
@@ -50,7 +56,7 @@ final class Proxies {
       throw ApiException.tooMany("proxies", Limits.PROXIES);
     }
     EventLoop loop = loops.get(createdCount++ % loops.size());
-    Proxy proxy = new Proxy(config, loop, randoms.apply(config.name()), metrics);
+    Proxy proxy = new Proxy(config, loop, randoms.apply(config.name()), metrics, this::isAccepted);
     if (config.isEnabled()) {
       proxy.enable();
     }
@@ -119,5 +125,15 @@ final class Proxies {
       proxy.disable();
     }
     byName.clear();
+  }
+
+  void acceptOnly(Set<InetAddress> senders) {
+    accepted = Optional.of(Set.copyOf(senders));
+  }
+
+  /// Called by the event loops.
+  private boolean isAccepted(InetAddress sender) {
+    return sender.isLoopbackAddress()
+        || accepted.map(senders -> senders.contains(sender)).orElse(true);
   }
 }

@@ -3,12 +3,14 @@ package dev.labrys.nemesis.toxiproxy;
 import dev.labrys.nemesis.toxiproxy.toxic.Direction;
 import dev.labrys.nemesis.toxiproxy.toxic.Toxic;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /// The configuration of a proxy: its addresses, whether it is enabled, and its toxics.
@@ -26,7 +28,12 @@ final class Proxy {
   private volatile String upstream;
   private boolean isEnabled;
 
-  Proxy(Config config, EventLoop loop, RandomGenerator random, Metrics metrics) {
+  Proxy(
+      Config config,
+      EventLoop loop,
+      RandomGenerator random,
+      Metrics metrics,
+      Predicate<InetAddress> isAccepted) {
     this.name = config.name();
     this.listen = config.listen();
     this.upstream = config.upstream();
@@ -35,6 +42,7 @@ final class Proxy {
         new Relay(
             loop,
             random,
+            isAccepted,
             (direction, received, sent) -> metrics.count(direction, this, received, sent));
   }
 

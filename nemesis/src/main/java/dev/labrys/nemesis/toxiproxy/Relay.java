@@ -5,6 +5,7 @@ import dev.labrys.nemesis.toxiproxy.toxic.Direction;
 import dev.labrys.nemesis.toxiproxy.toxic.Toxic;
 import dev.labrys.nemesis.toxiproxy.toxic.ToxicType;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SelectionKey;
@@ -16,6 +17,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ final class Relay implements EventLoop.Handler {
 
   private final EventLoop loop;
   private final RandomGenerator random;
+  private final Predicate<InetAddress> isAccepted;
   private final Metrics.Source metrics;
   private final Set<Connection> connections = new LinkedHashSet<>();
   private final List<Toxic> toxics = new ArrayList<>();
@@ -41,7 +44,12 @@ final class Relay implements EventLoop.Handler {
   private @Nullable SelectionKey key;
   private final EventLoop.Timer resumeTimer;
 
-  Relay(EventLoop loop, RandomGenerator random, Metrics.Source metrics) {
+  Relay(
+      EventLoop loop,
+      RandomGenerator random,
+      Predicate<InetAddress> isAccepted,
+      Metrics.Source metrics) {
+    this.isAccepted = isAccepted;
     this.loop = loop;
     this.random = random;
     this.metrics = metrics;
@@ -121,7 +129,8 @@ final class Relay implements EventLoop.Handler {
   }
 
   private void admit(SocketChannel accepted) throws IOException {
-    if (connections.size() >= Limits.CONNECTIONS) {
+    if (connections.size() >= Limits.CONNECTIONS
+        || !isAccepted.test(accepted.socket().getInetAddress())) {
       closeQuietly(accepted);
       return;
     }

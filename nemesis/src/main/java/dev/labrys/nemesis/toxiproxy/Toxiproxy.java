@@ -3,6 +3,7 @@ package dev.labrys.nemesis.toxiproxy;
 import dev.labrys.nemesis.toxiproxy.internal.ApiException;
 import dev.labrys.nemesis.toxiproxy.toxic.Direction;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -125,6 +126,13 @@ public final class Toxiproxy implements AutoCloseable {
       } catch (ApiException e) {
         throw new IOException("there is no proxy " + proxy, e);
       }
+    }
+  }
+
+  /// Makes all proxies refuse connections from other machines than these.
+  public void acceptOnly(Set<InetAddress> senders) {
+    synchronized (proxies) {
+      proxies.acceptOnly(senders);
     }
   }
 

@@ -27,7 +27,7 @@ final class ExternalServerTest {
               server::proxies,
               () -> server.create(new LinkProxy.Config("p", "127.0.0.1:0", "127.0.0.1:9")),
               () -> server.delete("p"),
-              () -> server.request("GET", "/proxies/p/toxics", ""))) {
+              () -> server.find("p"))) {
         assertThatThrownBy(call)
             .isInstanceOf(SocketTimeoutException.class)
             .hasMessage("the Toxiproxy server at %s did not respond within 100 ms", api);

@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
+import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Party;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.FreePorts;
-import dev.labrys.nemesis.links.LinkProxies.Implementation;
 import dev.labrys.nemesis.toxiproxy.ToxiproxyOptions;
 import dev.labrys.nemesis.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
@@ -25,7 +26,14 @@ final class LinkProxiesTest {
   @Test
   void reportsUnreachableServer() {
 
-    assertThatThrownBy(() -> LinkProxies.at(new Address("127.0.0.1", 9), "test"))
+    assertThatThrownBy(() ->
+            LinkProxies.at(new Address("127.0.0.1", 9), "test")
+                .between(
+                    new Party.Clients(),
+                    NodeId.numbered(1),
+                    new Address("127.0.0.1", 9),
+                    "127.0.0.1",
+                    0))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("cannot reach the Toxiproxy server at 127.0.0.1:");
   }
@@ -87,7 +95,7 @@ final class LinkProxiesTest {
 
     @Override
     LinkProxies connect(String run) throws IOException {
-      return LinkProxies.at(api(), run).withImplementation(Implementation.ORIGINAL);
+      return LinkProxies.at(api(), run);
     }
   }
 

@@ -53,7 +53,7 @@ import java.util.stream.Stream;
 /// Simulated machines that are operated like real ones. Methods that wait do so in virtual time, on
 /// the [#fibers].
 public final class ServerCluster
-    implements Rejoins.Host,
+    implements Rejoins.Members,
         Cluster.Addressable,
         Cluster.Leadership,
         Cluster.Membership,

@@ -67,10 +67,9 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
     return ContainerCapabilities.of(
             engine,
             program,
-            () ->
-                MachineConditions.allUnsupported(UNSUPPORTED)
-                    .without(Capability.CHANGE_MEMBERS, UNSUPPORTED)
-                    .with(program.offers()))
+            MachineConditions.allUnsupported(UNSUPPORTED)
+                .without(Capability.CHANGE_MEMBERS, UNSUPPORTED)
+                .with(program.offers()))
         .without(Capability.CHANGE_VERSIONS, UNSUPPORTED);
   }
 
@@ -89,7 +88,7 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
       Files.createDirectories(folder);
       PrivateNetwork network = cluster.create(project.model.subnet());
       links.onBridge(network.bridge());
-      cluster.connect(network.host());
+      cluster.connect(_ -> network.host());
       return cluster;
     } catch (IOException | RuntimeException e) {
       BestEffort.closeAfter(e, cluster::close);
@@ -249,16 +248,6 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
   @Override
   protected boolean isListening(NodeId node, String port) throws IOException {
     return node(node).log().hasReadyLine() || super.isListening(node, port);
-  }
-
-  @Override
-  protected String execute(NodeId node, List<String> command, Duration timeout) throws IOException {
-    return node(node).execute(command, timeout);
-  }
-
-  @Override
-  protected boolean usesHostNames() {
-    return false;
   }
 
   @Override

@@ -5,7 +5,7 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.credentials.Credentials;
-import dev.labrys.cluster.running.CredentialFields;
+import dev.labrys.cluster.existing.CredentialFields;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /// The capabilities of container clusters, as reported by the engine.
 public final class ContainerCapabilities {
@@ -27,20 +26,19 @@ public final class ContainerCapabilities {
   /// Probes the capabilities for containers that run `program`. Some faults require a
   /// [dev.labrys.cluster.machine.NodeProvision] before nodes start.
   public static Capabilities probe(Engine engine, Program program) throws IOException {
-    return of(engine, program, () -> MachineConditions.probe(program));
+    return of(engine, program, MachineConditions.probe(program));
   }
 
   /// Returns the capabilities of containers of `engine`.
   ///
-  /// @param local supplies the capabilities of this machine
-  static Capabilities of(Engine engine, Program program, Supplier<Capabilities> local)
-      throws IOException {
+  /// @param local the capabilities of this machine
+  static Capabilities of(Engine engine, Program program, Capabilities local) throws IOException {
     Info info = Engine.call("query the Docker engine", () -> engine.client().infoCmd().exec());
     Capabilities all =
         Capabilities.none()
-            .with(Capability.KILL)
+            .with(Set.of(Capability.KILL, Capability.STOP))
             .probed(Capability.PAUSE, pauseUnavailableReason(info))
-            .with(local.get())
+            .with(local)
             .with(
                 engine.isLocal()
                     ? Capabilities.none()

@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +63,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
     this.engine = engine;
     this.images = images;
     this.capabilities =
-        options.links().add(ContainerCapabilities.of(engine, program, machine::capabilities));
+        options.links().add(ContainerCapabilities.of(engine, program, machine.capabilities()));
     this.removal = new EngineResources(engine).removeOnClose(run.id());
   }
 
@@ -121,7 +120,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
     for (NodeId node : options.nodes()) {
       allocate(node, network);
     }
-    connect(network.host());
+    connect(_ -> network.host());
   }
 
   private void allocate(NodeId node, PrivateNetwork network) throws IOException {
@@ -244,11 +243,6 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
     Launch launch = prepare(node, NewContainer::containerPath);
     node(node).start(images.apply(node, access(node).release()), launch);
     return launch.ready();
-  }
-
-  @Override
-  protected String execute(NodeId node, List<String> command, Duration timeout) throws IOException {
-    return node(node).execute(command, timeout);
   }
 
   @Override

@@ -8,10 +8,10 @@ import com.github.dockerjava.api.exception.NotModifiedException;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.machine.MachineNode;
-import dev.labrys.cluster.machine.Suspension;
+import dev.labrys.cluster.machine.ProcessCommands;
 import dev.labrys.cluster.watch.ExitWatch;
-import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.history.record.NodeState;
@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -40,7 +40,7 @@ import org.testcontainers.images.builder.Transferable;
 /// A node in a container, which is created when the node is first started, and replaced when its
 /// image or its command changes.
 final class NodeContainer implements MachineNode {
-  private static final int STOP_SECONDS = 10;
+
   private static final int TIMEOUT_SECONDS = 30;
   private static final long LOG_TIMEOUT_MILLIS = 5_000;
 
@@ -98,7 +98,7 @@ final class NodeContainer implements MachineNode {
 
   /// Returns the folder of the volume, if it is on this machine and readable by this user.
   @Override
-  public Optional<Path> localData() throws IOException {
+  public Optional<Path> hostData() throws IOException {
     if (slot == null) {
       return Optional.empty();
     }
@@ -174,8 +174,7 @@ final class NodeContainer implements MachineNode {
   }
 
   /// Returns the running processes; none if the engine does not respond.
-  @Override
-  public Stream<ProcessHandle> visibleProcesses() {
+  Stream<ProcessHandle> visibleProcesses() {
     try {
       return processes().stream();
     } catch (IOException e) {
@@ -257,39 +256,34 @@ final class NodeContainer implements MachineNode {
     }
   }
 
-  /// Runs a command in the running container.
-  String execute(List<String> command, Duration timeout) throws IOException {
-    String container = id;
-    if (container == null) {
-      throw new IOException(node + " is down");
+  @Override
+  public String execute(List<String> command, Duration timeout) throws IOException {
+    ContainerHost host = new ContainerHost(engine, node.name(), requireId());
+    // The engine runs no command in a container that is stopped or paused.
+    return MachineNode.output(
+        (state() == NodeState.RUNNING ? host : host.twin()).command(command), timeout);
+  }
+
+  @Override
+  public OptionalLong hostPid() throws IOException {
+    return processes().stream().mapToLong(ProcessHandle::pid).findFirst();
+  }
+
+  /// The server is the first process of its container, unless the engine has started an init
+  /// process.
+  @Override
+  public OptionalLong pid() throws IOException {
+    if (state() == NodeState.STOPPED) {
+      return OptionalLong.empty();
     }
-    String verb = "run a command on";
-    String execution =
-        call(
-            verb,
-            () ->
-                client()
-                    .execCreateCmd(container)
-                    .withCmd(command.toArray(String[]::new))
-                    .withAttachStdout(true)
-                    .withAttachStderr(true)
-                    .exec()
-                    .getId());
-    Path file = Files.createTempFile(log.file().resolveSibling(""), node.name(), ".output");
-    try (ContainerOutput printed = new ContainerOutput(new NodeLog(file, List.of()))) {
-      call(verb, () -> client().execStartCmd(execution).exec(printed));
-      if (!printed.awaitEnd(timeout.toMillis())) {
-        throw new IOException("the command timed out: " + LogTail.brief(file, 0));
-      }
-      Long code = call(verb, () -> client().inspectExecCmd(execution).exec()).getExitCodeLong();
-      if (code == null || code != 0) {
-        throw new IOException(
-            "the command exited with code %s: %s".formatted(code, LogTail.brief(file, 0)));
-      }
-      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
-    } finally {
-      Files.deleteIfExists(file);
+    if (slot == null || !slot.image().equals(HostImage.IMAGE)) {
+      return OptionalLong.of(1);
     }
+    Path status = Path.of("/proc", Long.toString(processes().get(1).pid()), "status");
+    return Files.readAllLines(status, StandardCharsets.ISO_8859_1).stream()
+        .filter(line -> line.startsWith("NSpid:"))
+        .mapToLong(line -> ProcessCommands.parse(line).getLast())
+        .findFirst();
   }
 
   @Override
@@ -425,12 +419,29 @@ final class NodeContainer implements MachineNode {
   }
 
   @Override
-  public void stop() throws IOException {
+  public boolean stop() throws IOException {
     resume();
-    terminate(
-        "stop",
-        exits::expectShutdown,
-        container -> client().stopContainerCmd(container).withTimeout(STOP_SECONDS).exec());
+    if (state() == NodeState.RUNNING) {
+      exits.expectShutdown();
+      String signal =
+          call(
+              "inspect",
+              () ->
+                  (String)
+                      client()
+                          .inspectContainerCmd(requireId())
+                          .exec()
+                          .getConfig()
+                          .getRawValues()
+                          .getOrDefault("StopSignal", "TERM"));
+      send("stop", signal);
+      if (!Await.untilUninterruptibly(
+          ProcessCommands.STOP_TIMEOUT, () -> awaitExit(0) && state() == NodeState.STOPPED)) {
+        return false;
+      }
+    }
+    kill();
+    return true;
   }
 
   @Override
@@ -440,32 +451,34 @@ final class NodeContainer implements MachineNode {
 
   @Override
   public void kill() throws IOException {
-    terminate("kill", exits::expectExit, container -> client().killContainerCmd(container).exec());
-  }
-
-  private void terminate(String verb, Runnable expect, Consumer<String> request)
-      throws IOException {
     if (state() == NodeState.STOPPED) {
       awaitLog();
       exits.expectExit();
       return;
     }
-    expect.run();
-    String container = requireId();
+    exits.expectExit();
+    send("kill", "KILL");
+    call(
+        "kill",
+        () ->
+            client()
+                .waitContainerCmd(requireId())
+                .exec(new WaitContainerResultCallback())
+                .awaitStatusCode(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+    awaitLog();
+  }
+
+  private void send(String verb, String signal) throws IOException {
     call(
         verb,
         () -> {
           try {
-            request.accept(container);
+            client().killContainerCmd(requireId()).withSignal(signal).exec();
           } catch (ConflictException | NotModifiedException e) {
             // It exited on its own in the meantime.
           }
-          return client()
-              .waitContainerCmd(container)
-              .exec(new WaitContainerResultCallback())
-              .awaitStatusCode(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+          return signal;
         });
-    awaitLog();
   }
 
   /// Waits until the remaining output has arrived.
@@ -473,11 +486,6 @@ final class NodeContainer implements MachineNode {
     if (!awaitExit(LOG_TIMEOUT_MILLIS)) {
       throw new IOException("%s has exited, but its output is incomplete".formatted(node));
     }
-  }
-
-  @Override
-  public void halt() throws IOException {
-    processes().forEach(Suspension::suspend);
   }
 
   @Override

@@ -11,13 +11,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
-/// Runs a local program to completion, within a timeout.
+/// Runs a program to completion, within a timeout.
 ///
 /// Its input and output may contain secrets, so they pass only through pipes. By default, an
 /// interrupt does not end it, because cleanup runs on interrupted threads.
 public final class ExternalCommand {
-  private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
+  static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
   private static final int TAIL_CHARS = 2_000;
@@ -28,16 +29,43 @@ public final class ExternalCommand {
   /// The size beyond which output is discarded.
   public static final int MAX_OUTPUT_BYTES = 64 << 20;
 
-  private final ProcessBuilder builder;
+  /// Starts the program.
+  @FunctionalInterface
+  interface Starter {
+    Process start() throws IOException;
+  }
+
+  /// Writes the standard input of the program.
+  @FunctionalInterface
+  interface Input {
+    void writeTo(OutputStream in) throws IOException;
+  }
+
+  private final String name;
+  private final Starter starter;
+  private boolean areStreamsMerged;
   private final StringBuilder tail = new StringBuilder();
   private Duration timeout = DEFAULT_TIMEOUT;
-  private Optional<String> input = Optional.of("");
+  private Optional<Input> input = Optional.of(_ -> {});
   private boolean isInterruptible;
+
   private BiConsumer<Duration, String> progress = (_, _) -> {};
 
   /// @param builder a builder from [#builder], whose streams are not redirected to files
   public ExternalCommand(ProcessBuilder builder) {
-    this.builder = builder;
+    this(describe(builder.command()), builder::start);
+    this.areStreamsMerged = builder.redirectErrorStream();
+  }
+
+  /// @param name stands for the program in messages
+  ExternalCommand(String name, Starter starter) {
+    this.name = name;
+    this.starter = starter;
+  }
+
+  /// Returns a command line without the text of scripts.
+  private static String describe(List<String> command) {
+    return command.stream().filter(word -> !word.startsWith("#!")).collect(Collectors.joining(" "));
   }
 
   public ExternalCommand(List<String> command) {
@@ -60,7 +88,17 @@ public final class ExternalCommand {
   }
 
   public ExternalCommand input(String text) {
-    input = Optional.of(text);
+    return input(in -> in.write(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  ExternalCommand input(Input source) {
+    input = Optional.of(source);
+    return this;
+  }
+
+  /// Makes standard error part of the output.
+  public ExternalCommand mergingErrors() {
+    areStreamsMerged = true;
     return this;
   }
 
@@ -99,14 +137,14 @@ public final class ExternalCommand {
 
   /// Like [#output], but `output` keeps what the program has written even if it fails.
   public void writeTo(OutputStream output) throws IOException {
-    Process process = builder.start();
+    Process process = starter.start();
     try {
       // This thread ends with the process, which may never read its input.
-      input.ifPresent(text ->
+      input.ifPresent(source ->
           Thread.ofPlatform()
               .daemon()
               .name("command-input")
-              .start(() -> writeInput(process, text)));
+              .start(() -> writeInput(process, source)));
       if (!copyUntilExit(process, output)) {
         throw failure("timed out after " + Durations.format(timeout.toNanos()), true);
       }
@@ -116,15 +154,15 @@ public final class ExternalCommand {
     } finally {
       if (process.isAlive()) {
         List<ProcessHandle> descendants = process.descendants().toList();
-        process.toHandle().destroyForcibly();
+        process.destroyForcibly();
         descendants.forEach(ProcessHandle::destroyForcibly);
       }
     }
   }
 
-  private static void writeInput(Process process, String input) {
+  private static void writeInput(Process process, Input input) {
     try (OutputStream in = process.getOutputStream()) {
-      in.write(input.getBytes(StandardCharsets.UTF_8));
+      input.writeTo(in);
     } catch (IOException _) {
       // It has exited without reading; its exit code tells whether that is a failure.
     }
@@ -141,10 +179,16 @@ public final class ExternalCommand {
       while (true) {
         boolean hasExited = !process.isAlive();
         byte[] bytes = readAvailable(process.getInputStream());
-        int kept = Math.min(bytes.length, remaining);
-        output.write(bytes, 0, kept);
-        remaining -= kept;
-        keepTail(builder.redirectErrorStream() ? bytes : readAvailable(process.getErrorStream()));
+        byte[] errors = readAvailable(process.getErrorStream());
+        for (byte[] part : areStreamsMerged ? List.of(bytes, errors) : List.of(bytes)) {
+          int kept = Math.min(part.length, remaining);
+          output.write(part, 0, kept);
+          remaining -= kept;
+        }
+        if (areStreamsMerged) {
+          keepTail(bytes);
+        }
+        keepTail(errors);
         Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
         if (hasExited || elapsed.compareTo(timeout) >= 0) {
           return hasExited;
@@ -159,7 +203,7 @@ public final class ExternalCommand {
         } catch (InterruptedException _) {
           isInterrupted = true;
           if (isInterruptible) {
-            throw new InterruptedIOException(builder.command().getFirst() + " was interrupted");
+            throw new InterruptedIOException(name + " was interrupted");
           }
         }
       }
@@ -180,14 +224,20 @@ public final class ExternalCommand {
   }
 
   /// Returns the end of what the program has written to its standard error, or to both streams if
-  /// the builder merges them.
+  /// they are merged.
   public String lastOutput() {
     return tail.toString().strip();
   }
 
   private FailedException failure(String reason, boolean isTimeout) {
-    return new FailedException(
-        String.join(" ", builder.command()), reason, lastOutput(), isTimeout);
+    return new FailedException(name, reason, lastOutput(), isTimeout);
+  }
+
+  /// Returns the last line that a failed program has printed, or else the message of `failure`.
+  public static String cause(IOException failure) {
+    return failure instanceof FailedException failed && !failed.lastOutput.isEmpty()
+        ? failed.lastOutput.lines().toList().getLast()
+        : String.valueOf(failure.getMessage());
   }
 
   /// Thrown if a program exits with an error or times out.

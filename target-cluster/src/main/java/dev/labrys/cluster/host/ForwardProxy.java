@@ -39,12 +39,17 @@ public final class ForwardProxy implements Closeable {
 
   private final ServerSocket listener;
   private final Function<String, Optional<Address>> route;
+  private final InetAddress server;
   private final Duration timeout;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
   private ForwardProxy(
-      ServerSocket listener, Function<String, Optional<Address>> route, Duration timeout) {
+      ServerSocket listener,
+      InetAddress server,
+      Function<String, Optional<Address>> route,
+      Duration timeout) {
     this.listener = listener;
+    this.server = server;
     this.route = route;
     this.timeout = timeout;
   }
@@ -52,19 +57,21 @@ public final class ForwardProxy implements Closeable {
   /// Opens a proxy.
   ///
   /// @param host the address at which the server reaches this machine
+  /// @param server the address of the server, from which alone connections are accepted
   /// @param route returns the address for a host, or empty if it is unknown
-  public static ForwardProxy open(String host, Function<String, Optional<Address>> route)
-      throws IOException {
-    return open(host, route, TIMEOUT);
+  public static ForwardProxy open(
+      String host, String server, Function<String, Optional<Address>> route) throws IOException {
+    return open(host, server, route, TIMEOUT);
   }
 
   /// Opens a proxy.
   ///
   /// @param timeout how long to wait for the response after the server has closed its side
-  static ForwardProxy open(String host, Function<String, Optional<Address>> route, Duration timeout)
+  static ForwardProxy open(
+      String host, String server, Function<String, Optional<Address>> route, Duration timeout)
       throws IOException {
     ServerSocket listener = new ServerSocket(0, 0, InetAddress.getByName(host));
-    ForwardProxy proxy = new ForwardProxy(listener, route, timeout);
+    ForwardProxy proxy = new ForwardProxy(listener, InetAddress.getByName(server), route, timeout);
     Thread.ofPlatform().daemon().name("forward-proxy").start(proxy::accept);
     return proxy;
   }
@@ -82,8 +89,12 @@ public final class ForwardProxy implements Closeable {
   private void accept() {
     while (!listener.isClosed()) {
       try {
-        Socket server = listener.accept();
-        Thread.ofPlatform().daemon().name("forward-proxy").start(() -> serve(server));
+        Socket accepted = listener.accept();
+        if (accepted.getInetAddress().equals(server)) {
+          Thread.ofPlatform().daemon().name("forward-proxy").start(() -> serve(accepted));
+        } else {
+          accepted.close();
+        }
       } catch (IOException _) {
         // The connection was closed before it was accepted, or there is no free descriptor.
         Await.sleep(ACCEPT_BACKOFF);

@@ -34,6 +34,9 @@ public final class FreePorts {
   /// The start of the range, above the ports of common services.
   private static final int START = 15_000;
 
+  /// Names the range in messages.
+  public static final String RANGE = "the TCP ports %d to %d".formatted(START, END - 1);
+
   /// The ports allocated so far. Their nodes may not be listening yet.
   private static final Set<Integer> ALLOCATED = ConcurrentHashMap.newKeySet();
 

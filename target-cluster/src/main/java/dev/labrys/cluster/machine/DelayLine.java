@@ -12,6 +12,7 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// Delays packets on a bridge: it sends copies of them later, while a [PacketFilter] drops the
 /// originals. Unlike netem, which many kernels lack, this survives the restart of a container.
@@ -27,6 +28,7 @@ final class DelayLine implements AutoCloseable {
   private final CompletableFuture<Boolean> opened = new CompletableFuture<>();
   private volatile Map<AddressPair, LinkState.Delayed> delays = Map.of();
   private volatile boolean isClosed;
+  private volatile @Nullable Throwable failure;
 
   private final long originNanos = System.nanoTime();
   private final PriorityQueue<Held> held =
@@ -56,7 +58,7 @@ final class DelayLine implements AutoCloseable {
   /// Sets the delay of the packets that arrive from now on.
   void set(Map<AddressPair, LinkState.Delayed> newDelays) throws IOException {
     if (!thread.isAlive()) {
-      throw new IOException("the thread that delays packets has failed");
+      throw new IOException("the thread that delays packets has failed: " + failure, failure);
     }
     delays = Map.copyOf(newDelays);
   }
@@ -71,6 +73,7 @@ final class DelayLine implements AutoCloseable {
         }
       }
     } catch (IOException | RuntimeException | LinkageError e) {
+      failure = e;
       opened.completeExceptionally(e);
     }
   }

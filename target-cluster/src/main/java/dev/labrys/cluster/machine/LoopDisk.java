@@ -3,95 +3,79 @@ package dev.labrys.cluster.machine;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.Host;
+import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.RunTag;
-import dev.labrys.cluster.host.TemporaryFolders;
+import dev.labrys.cluster.host.Script;
+import java.io.BufferedReader;
+import java.io.Closeable;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.file.Files;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/// A disk for one node: an ext4 file system on a loop device. Requires root. It can fill up, freeze
-/// and lose unsynced data without affecting the host.
+/// A disk for one node: an ext4 file system on a loop device of its host. Requires root there.
 ///
-/// Faults are applied only through a [MountedDisk], so they fail if the disk is no longer mounted.
+/// It can fill up, freeze and lose unsynced data without affecting the host. Faults fail if the
+/// disk is no longer mounted. The lease of the host thaws and unmounts it if the runner dies.
 final class LoopDisk {
+  private static final Script DISK = Script.of(LoopDisk.class, "disk.sh");
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /// The image is sparse and only takes up the space that was written.
-  private static final long IMAGE_BYTES = 512L << 20;
-
-  /// The mount options. Journal commits also flush unsynced data, so the commit interval is set
-  /// very high.
-  private static final String MOUNT_OPTIONS = "loop,noatime,commit=300";
-
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
+  private final HostLease lease;
   private final Path image;
   private final Path folder;
-  private boolean isFrozen;
-  private boolean isPoweredOff;
-  private @Nullable DiskFiller filler;
+  private final String mountName;
+  private final String freezeName;
+  private boolean isFull;
 
-  /// Creates the disk of a node without mounting it.
-  ///
-  /// @param parent the run folder, below which the disk is mounted under the name of the node
-  LoopDisk(Path parent, NodeId node, RunTag run) {
-    this.image = DiskDevice.image(parent, node, run);
-    this.folder = parent.resolve(node.name());
+  /// Creates the disk of a node without mounting it. It is mounted in the folder of `home`, under
+  /// the name of the node.
+  LoopDisk(NodeHome home, NodeId node) {
+    this.lease = home.lease();
+    this.image = home.folder().resolve("%s.%s.labrys-disk".formatted(node, RunTag.next()));
+    this.folder = home.folder().resolve(node.name());
+    this.mountName = "mount " + image;
+    this.freezeName = "freeze " + image;
   }
 
-  /// Returns why loop disks are unavailable; empty if a probe of all faults succeeded.
-  static Optional<String> unavailableReason() {
+  /// Returns why a host can't have such disks; empty if a probe has succeeded there.
+  static Optional<String> unavailableReason(HostLease lease) {
+    LoopDisk disk = new LoopDisk(new NodeHome(lease, lease.folder()), new NodeId("probe"));
     try {
-      Path probeFolder = new TemporaryFolders().create("probe");
-      LoopDisk disk = new LoopDisk(probeFolder, NodeId.numbered(1), RunTag.next());
-      try {
-        verify(disk);
-      } finally {
-        Files.deleteIfExists(disk.image);
-        Files.deleteIfExists(disk.folder);
-        Files.delete(probeFolder);
+      disk.run("prerequisites");
+      try (Closeable _ = disk::remove) {
+        disk.create();
+        lease.host().write(disk.folder.resolve("unsynced"), "x");
+        disk.losePower();
+        if (!lease.host().run(Host.FILES.command("list", disk.folder)).isEmpty()) {
+          throw new IOException("unsynced data survived a simulated power loss");
+        }
+        disk.fill();
+        disk.freeze();
       }
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(
-          "per-node disks require Linux, root, loop devices, mkfs.ext4 (e2fsprogs) and mount"
-              + " (util-linux): "
-              + e.getMessage());
+          "a node on %s can't have a loop device as its disk: %s"
+              .formatted(lease.host().name(), ExternalCommand.cause(e)));
     }
   }
 
-  private static void verify(LoopDisk disk) throws IOException {
-    disk.create();
-    try {
-      Path written = disk.folder.resolve("written");
-      Files.writeString(written, "x");
-      disk.losePower();
-      if (Files.exists(written)) {
-        throw new IOException("unsynced data survived a simulated power loss");
-      }
-      disk.freeze();
-      disk.thaw();
-    } finally {
-      disk.remove();
-    }
+  private List<String> command(String action, Object... arguments) {
+    return lease.host().asRoot(DISK.command(action, image, folder, List.of(arguments)));
   }
 
-  /// Creates the file system and mounts it.
+  private void run(String action) throws IOException {
+    lease.command(command(action)).output();
+  }
+
+  /// Creates the file system and mounts it. It belongs to the owner of the lease.
   synchronized void create() throws IOException {
-    Files.createDirectories(folder);
-    try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
-      file.setLength(IMAGE_BYTES);
-    }
-    ExternalCommand.run("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
-    mount();
-    Files.deleteIfExists(folder.resolve("lost+found"));
-  }
-
-  private void mount() throws IOException {
-    ExternalCommand.run("mount", "-o", MOUNT_OPTIONS, image.toString(), folder.toString());
+    lease.injection(mountName, command("create", lease.folder()), command("remove")).output();
   }
 
   /// Returns the mount point.
@@ -99,125 +83,95 @@ final class LoopDisk {
     return folder;
   }
 
-  /// Opens the mounted disk, for requests that must not reach any other file system.
-  ///
-  /// @throws IOException if it is no longer mounted
-  MountedDisk open() throws IOException {
-    return MountedDisk.open(folder, image);
-  }
-
-  boolean isMounted() throws IOException {
-    Optional<DiskDevice> device = DiskDevice.of(image);
-    return device.isPresent() && device.get().folders().contains(folder.toRealPath());
+  /// Checks that the disk is mounted.
+  synchronized void require() throws IOException {
+    run("enter");
   }
 
   /// Unmounts the file system. Its image remains.
   synchronized void remove() throws IOException {
     thaw();
-    freeSpace();
-    unmount();
-  }
-
-  /// Unmounts the disk. It retries, because a process that has just exited may still hold the file
-  /// system.
-  private void unmount() throws IOException {
-    Await.retry(
-        TIMEOUT,
-        () -> {
-          while (isMounted()) {
-            ExternalCommand.run("umount", folder.toString());
-          }
-        });
-  }
-
-  /// Unmounts the file system lazily. Later faults fail.
-  synchronized void detach() throws IOException {
-    thaw();
-    if (isMounted()) {
-      ExternalCommand.run("umount", "--lazy", folder.toString());
-    }
+    lease.heal(mountName, TIMEOUT);
   }
 
   /// Fills the disk until [#freeSpace] is called or it loses power.
   synchronized void fill() throws IOException {
-    try (MountedDisk disk = open()) {
-      if (filler == null) {
-        filler = new DiskFiller(disk);
-      }
-      filler.grow();
-    }
+    isFull = true;
+    run("fill");
   }
 
-  /// Undoes [#fill].
   synchronized void freeSpace() throws IOException {
-    if (filler != null) {
-      filler.close();
-      filler = null;
+    if (isFull) {
+      run("free");
+      isFull = false;
     }
   }
 
   /// Blocks all writes and syncs until [#thaw]. A blocked process cannot even be killed.
   synchronized void freeze() throws IOException {
-    if (!isFrozen) {
-      try (MountedDisk disk = open()) {
-        disk.freeze();
-        isFrozen = true;
-      }
+    if (!lease.isArmed(freezeName)) {
+      lease.injection(freezeName, command("freeze"), command("thaw")).output();
     }
   }
 
   synchronized void thaw() throws IOException {
-    if (isFrozen) {
-      // Cleared first, so that a failed thaw is not retried.
-      isFrozen = false;
-      try (MountedDisk disk = open()) {
-        disk.thaw();
+    lease.heal(freezeName, TIMEOUT);
+  }
+
+  /// Prepares to suspend the given process groups, and to block all further writes from reaching
+  /// the disk. The disk can't be unmounted until the result is closed.
+  Tripwire preparePowerCut(List<Long> groups) throws IOException {
+    Process helper = lease.host().start(command("cut_power", groups.toArray()));
+    awaitLine(helper, "armed");
+    return new Tripwire() {
+      private volatile boolean hasFired;
+
+      @Override
+      public void fire() throws IOException {
+        hasFired = true;
+        helper.getOutputStream().write('\n');
+        helper.getOutputStream().flush();
+      }
+
+      @Override
+      public void close() throws IOException {
+        helper.getOutputStream().close();
+        if (hasFired) {
+          awaitLine(helper, "fired");
+          // A sync that was blocked would have succeeded if the disk had been thawed earlier.
+          thaw();
+        }
+      }
+    };
+  }
+
+  private void awaitLine(Process helper, String expected) throws IOException {
+    BufferedReader output = helper.inputReader();
+    while (Await.untilUninterruptibly(TIMEOUT, () -> output.ready() || !helper.isAlive())
+        && output.ready()) {
+      if (expected.equals(output.readLine())) {
+        return;
       }
     }
+    InputStream errors = helper.getErrorStream();
+    String cause = new String(errors.readNBytes(errors.available()), StandardCharsets.UTF_8);
+    helper.destroy();
+    throw new IOException(
+        "can't cut the power of a disk on %s: %s".formatted(lease.host().name(), cause.strip()));
   }
 
   /// Blocks all further writes from reaching the disk, and releases processes that are waiting for
   /// it.
   synchronized void cutPower() throws IOException {
-    if (!Files.exists(image)) {
-      throw new IOException(
-          "the disk image %s was deleted, so all its data would be lost".formatted(image));
+    try (Tripwire cut = preparePowerCut(List.of())) {
+      cut.fire();
     }
-    isPoweredOff = true;
-    try (MountedDisk disk = open()) {
-      disk.shutDown();
-    }
-    // Thaw only after the shutdown; otherwise blocked syncs would succeed.
-    thaw();
   }
 
   /// Discards all unsynced data. The disk must not be in use.
   synchronized void losePower() throws IOException {
     cutPower();
-    freeSpace();
-    unmount();
-    awaitUnused();
-    mount();
-    isPoweredOff = false;
-  }
-
-  /// Checks that the disk is mounted, and completes a power loss that failed halfway.
-  synchronized void require() throws IOException {
-    if (isPoweredOff) {
-      losePower();
-    }
-    open().close();
-  }
-
-  /// Waits until the shut-down file system is released. Otherwise mounting would reuse it.
-  private void awaitUnused() throws IOException {
-    // Newer mount namespaces have a copy of the mount, which removing the mount point detaches.
-    Files.delete(folder);
-    Files.createDirectory(folder);
-    if (!Await.untilUninterruptibly(TIMEOUT, () -> DiskDevice.of(image).isEmpty())) {
-      throw new IOException(
-          "the disk %s that lost power is still in use: `losetup -j %s` names its device"
-              .formatted(folder, image));
-    }
+    run("remount");
+    isFull = false;
   }
 }

@@ -14,8 +14,10 @@ import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.config.Durations;
-import dev.labrys.cluster.host.FileTrees;
+import dev.labrys.cluster.host.Host;
+import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.membership.Rejoins;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
@@ -26,6 +28,7 @@ import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.Topology;
 import dev.labrys.history.record.UnexpectedExit;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -47,12 +50,12 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/// A cluster whose nodes Labrys starts itself. Subclasses create the nodes and their network; this
-/// class starts them, routes their traffic and applies faults.
+/// A cluster of real nodes. Subclasses provide the nodes and their network; this class starts them,
+/// routes their traffic and applies faults.
 ///
 /// @param <N> the kind of node
 public abstract class MachineCluster<N extends MachineNode>
-    implements Rejoins.Host,
+    implements Rejoins.Members,
         Cluster.Addressable,
         Cluster.Leadership,
         Cluster.Membership,
@@ -62,7 +65,7 @@ public abstract class MachineCluster<N extends MachineNode>
         Cluster.Storage,
         Cluster.Remarks,
         Cluster.Logs,
-        Cluster.Local {
+        Cluster.Monitored {
 
   protected static final String LOOPBACK = "127.0.0.1";
 
@@ -78,6 +81,7 @@ public abstract class MachineCluster<N extends MachineNode>
   protected final MachineConditions machine;
   private final NodeTable<N> table = new NodeTable<>();
   private final Rejoins rejoins;
+  private final Function<NodeId, NodeHome> homes;
 
   /// The address to which the sender of each link connects.
   private final Map<DirectedLink, Address> routes = new HashMap<>();
@@ -91,27 +95,48 @@ public abstract class MachineCluster<N extends MachineNode>
   private volatile BiConsumer<NodeId, Release> onReleaseChange = (_, _) -> {};
 
   private volatile BiConsumer<NodeId, Duration> onStartTimeout = (_, _) -> {};
+  private volatile Consumer<NodeId> onStopTimeout = _ -> {};
 
+  /// Creates a cluster whose nodes are all at home on this machine.
   protected MachineCluster(ClusterOptions options, Program program) {
+    this(options, program, localHomes(options));
+  }
+
+  protected static Function<NodeId, NodeHome> localHomes(ClusterOptions options) {
+    NodeHome home = new NodeHome(HostLease.local(), options.folder());
+    return _ -> home;
+  }
+
+  protected MachineCluster(
+      ClusterOptions options, Program program, Function<NodeId, NodeHome> homes) {
+    this.homes = homes;
     this.options = options;
     this.program = program;
     this.rejoins = new Rejoins(program);
-    this.machine = new MachineConditions(program, table, options.folder(), options.provisions());
+    this.machine = new MachineConditions(program, table, options, homes);
+  }
+
+  protected final NodeHome home(NodeId node) {
+    return homes.apply(node);
   }
 
   /// Starts a node without waiting, and returns how to detect that it is ready.
   protected abstract Readiness launch(NodeId node) throws IOException;
 
-  /// See [Runbook.Node#run].
-  protected abstract String execute(NodeId node, List<String> command, Duration timeout)
-      throws IOException;
-
   /// Returns whether nodes reach each other by name, which each resolves to its own proxy.
-  protected abstract boolean usesHostNames();
+  protected boolean usesHostNames() {
+    return false;
+  }
 
   /// Returns whether a node accepts connections on one of its ports.
   protected boolean isListening(NodeId node, String port) throws IOException {
     return directAddress(node, port).isOpen();
+  }
+
+  /// See [Runbook.Node#safeguard]. Nodes that Labrys has started end with the runner, so they need
+  /// nothing.
+  protected Closeable safeguard(NodeSetup node, Runbook.Command command) throws IOException {
+    return () -> {};
   }
 
   /// Adds a stopped node.
@@ -131,15 +156,22 @@ public abstract class MachineCluster<N extends MachineNode>
 
   /// Builds the links between the nodes, and from clients to them.
   ///
-  /// @param host the address that nodes use to reach this machine
-  protected final void connect(String host) throws IOException {
+  /// @param host the address at which a node reaches this machine
+  protected final void connect(Function<NodeId, String> host) throws IOException {
+    connectClients();
     for (NodeId to : nodes()) {
-      routes.put(new DirectedLink(new Party.Clients(), new Party.Member(to)), clientLink(to));
       for (NodeId from : nodes()) {
         if (!from.equals(to)) {
-          route(new Party.Member(from), to, Program.PEER_PORT, host);
+          route(new Party.Member(from), to, Program.PEER_PORT, host.apply(from));
         }
       }
+    }
+  }
+
+  /// Builds the links from clients to the nodes.
+  protected final void connectClients() throws IOException {
+    for (NodeId node : nodes()) {
+      routes.put(DirectedLink.toNode(node), clientLink(node));
     }
   }
 
@@ -252,7 +284,10 @@ public abstract class MachineCluster<N extends MachineNode>
       }
       case STOP -> {
         machine.release(id);
-        node.stop();
+        if (!node.stop()) {
+          onStopTimeout.accept(id);
+          node.kill();
+        }
       }
       case KILL -> {
         machine.release(id);
@@ -261,7 +296,10 @@ public abstract class MachineCluster<N extends MachineNode>
       case CUT_POWER -> {
         capabilities().require(Capability.LOSE_UNSYNCED_WRITES);
         try {
-          node.halt();
+          OptionalLong pid = node.hostPid();
+          if (pid.isPresent()) {
+            home(id).run(ProcessCommands.Action.HALT.on(List.of(pid.getAsLong())));
+          }
           machine.cutPower(id);
         } finally {
           node.kill();
@@ -273,6 +311,7 @@ public abstract class MachineCluster<N extends MachineNode>
         machine.release(id);
         node.pause();
       }
+      case DELETE -> capabilities().require(Capability.DELETE_PODS);
       case RESUME -> {
         node.resume();
         machine.applyPending(id);
@@ -335,7 +374,7 @@ public abstract class MachineCluster<N extends MachineNode>
 
   @Override
   public void emptyData(NodeId node) throws IOException {
-    FileTrees.empty(node(node).localData().orElseThrow());
+    home(node).run(Host.FILES.command("empty", table.data(node)));
   }
 
   @Override
@@ -429,13 +468,26 @@ public abstract class MachineCluster<N extends MachineNode>
 
   @Override
   public Optional<Entry.ResourcesUsed> measure(NodeId node) throws IOException {
-    return ResourceMeter.measure(
-        node, node(node).visibleProcesses().toList(), node(node).localData());
+    OptionalLong pid = node(node).hostPid();
+    return pid.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ProcessCommands.measure(node, home(node), pid.getAsLong(), node(node).hostData()));
   }
 
   @Override
   public void onStartTimeout(BiConsumer<NodeId, Duration> listener) {
     onStartTimeout = listener;
+  }
+
+  @Override
+  public void onStopTimeout(Consumer<NodeId> listener) {
+    onStopTimeout = listener;
+  }
+
+  @Override
+  public void damage(NodeId node, FaultEffect effect, Timeline.Work work) throws IOException {
+    machine.damage(node, effect, work);
   }
 
   @Override
@@ -453,10 +505,10 @@ public abstract class MachineCluster<N extends MachineNode>
     return liveLog(node).hasCrashLine();
   }
 
-  /// Returns the data folder of `node`, if it is locally accessible.
+  /// Returns the data folder of `node`, on its host, if it is accessible.
   public Optional<Path> data(NodeId node) {
     try {
-      return node(node).localData();
+      return node(node).hostData();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -482,7 +534,25 @@ public abstract class MachineCluster<N extends MachineNode>
     @Override
     public String run(Function<NodeSetup, List<String>> command, Duration timeout)
         throws IOException {
-      return cluster.execute(node, command.apply(this), timeout);
+      return cluster.node(node).execute(command.apply(this), timeout);
+    }
+
+    @Override
+    public long pid() {
+      try {
+        return cluster
+            .node(node)
+            .pid()
+            .orElseThrow(
+                () -> new IOException("there is no {pid}, because %s is down".formatted(node)));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e.getMessage(), e);
+      }
+    }
+
+    @Override
+    public Closeable safeguard(Runbook.Command command) throws IOException {
+      return cluster.safeguard(this, command);
     }
 
     @Override
@@ -493,6 +563,9 @@ public abstract class MachineCluster<N extends MachineNode>
     @Override
     public Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic)
         throws IOException {
+      if (!cluster.node(node).isLogFollowed()) {
+        throw new IOException("can't follow the log of " + node);
+      }
       return cluster.liveLog(node).lastLines(pattern, topic);
     }
 

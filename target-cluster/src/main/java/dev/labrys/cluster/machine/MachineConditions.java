@@ -4,6 +4,7 @@ import static dev.labrys.cluster.Capability.LOSE_UNSYNCED_WRITES;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
@@ -11,6 +12,8 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.HostLease;
+import dev.labrys.cluster.host.ShellHost;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
 import java.io.Closeable;
@@ -32,7 +35,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// Applies faults to local nodes, whether processes or containers.
+/// Applies the faults of clocks, disks and files to real nodes, on whatever host they have.
 ///
 /// Some faults are injected from outside, others by the nodes themselves. A node may be slow to
 /// notice a fault, or may exit because of it; neither is an error.
@@ -48,40 +51,45 @@ public final class MachineConditions implements Closeable {
   private final boolean isBackupEnabled;
   private final BlockingQueue<String> remarks = new LinkedBlockingQueue<>();
   private final Capabilities found;
+  private final List<HostLease> leases;
   private volatile BiConsumer<NodeId, FaultEffect> onDamage = (_, _) -> {};
   private volatile Consumer<NodeId> onRepair = _ -> {};
 
-  /// Prepares fault injection for a new cluster.
-  ///
-  /// @param folder the run folder
-  /// @param provisions the requested setup steps; unsupported ones are skipped
+  /// Prepares fault injection for a new cluster, without the provisions that its hosts do not
+  /// support. This takes over the leases of `homes`.
   MachineConditions(
-      Program program, RunningNodes nodes, Path folder, Set<NodeProvision> provisions) {
+      Program program,
+      RunningNodes nodes,
+      ClusterOptions options,
+      Function<NodeId, NodeHome> homes) {
+    Set<NodeProvision> provisions = options.provisions();
+    this.leases =
+        options.nodes().stream().map(node -> homes.apply(node).lease()).distinct().toList();
     this.program = program;
     this.nodes = nodes;
     this.selfInjected = new SelfInjectedFaults(program, nodes);
-    this.found = probeCapabilities(program, provisions);
+    this.found = probeCapabilities(program, provisions, leases);
     this.clocks =
         found.has(Capability.SHIFT_CLOCK)
-            ? Optional.of(new AdjustableClocks(folder))
+            ? Optional.of(new AdjustableClocks(options.folder()))
             : Optional.empty();
-    this.archive = new NodeArchive(program, nodes, folder);
+    this.archive = new NodeArchive(program, nodes, homes);
     this.isBackupEnabled = provisions.contains(NodeProvision.BACKUPS);
     this.disks =
-        found.has(LOSE_UNSYNCED_WRITES) ? Optional.of(new NodeDisks(folder)) : Optional.empty();
+        found.has(LOSE_UNSYNCED_WRITES) ? Optional.of(new NodeDisks(homes)) : Optional.empty();
   }
 
-  private static Capabilities probeCapabilities(Program program, Set<NodeProvision> provisions) {
+  private static Capabilities probeCapabilities(
+      Program program, Set<NodeProvision> provisions, List<HostLease> hosts) {
     return capabilities(provision -> {
       if (!provisions.contains(provision)) {
         return Optional.of("its nodes were started " + provision.absence());
       }
       if (provision == NodeProvision.ADJUSTABLE_CLOCKS
           && !(program instanceof Program.ShiftableClock)) {
-        return Optional.of(
-            program.name() + " does not report its clock, so a shift can't be verified");
+        return Capabilities.none().unsupportedReason(Capability.SHIFT_CLOCK);
       }
-      return provision.unavailableReason();
+      return hosts.stream().flatMap(host -> provision.unavailableReason(host).stream()).findFirst();
     });
   }
 
@@ -95,16 +103,26 @@ public final class MachineConditions implements Closeable {
     return all;
   }
 
-  /// Probes the capabilities for nodes that run `program`, assuming all provisions.
-  public static Capabilities probe(Program program) {
-    return probeCapabilities(program, EnumSet.allOf(NodeProvision.class))
+  /// Probes the capabilities for nodes that run `program` on this machine, assuming all provisions.
+  public static Capabilities probe(Program program) throws IOException {
+    try (HostLease lease = HostLease.local()) {
+      return probe(program, List.of(lease));
+    }
+  }
+
+  /// Probes the capabilities for nodes that run `program` on these hosts, assuming all provisions.
+  public static Capabilities probe(Program program, List<HostLease> hosts) {
+    return probeCapabilities(program, EnumSet.allOf(NodeProvision.class), hosts)
         .with(program.offers())
         .with(program.runbook().capabilities());
   }
 
-  /// Probes the capabilities that do not depend on the program, assuming all provisions.
-  public static Capabilities probe() {
-    return capabilities(NodeProvision::unavailableReason);
+  /// Probes the capabilities of this machine that do not depend on the program, assuming all
+  /// provisions.
+  public static Capabilities probe() throws IOException {
+    try (HostLease lease = HostLease.local()) {
+      return capabilities(provision -> provision.unavailableReason(lease));
+    }
   }
 
   /// Marks all machine capabilities as unsupported for the given reason.
@@ -158,7 +176,6 @@ public final class MachineConditions implements Closeable {
     boolean isExternal = disks.isPresent() && NodeDisks.supports(conditions.disk());
     selfInjected.setDesired(
         node, isExternal ? conditions.with(NodeConditions.Disk.HEALTHY) : conditions);
-    requireDisk(node);
     if (archive.set(node, conditions.files())) {
       onDamage.accept(node, conditions.files().effect());
     }
@@ -191,9 +208,27 @@ public final class MachineConditions implements Closeable {
       onRepair.accept(node);
       start.perform();
     }
-    archive.onStarted(node);
+    archive.forget(node);
     selfInjected.onRestarted(node);
     applyPending(node);
+  }
+
+  /// Performs `work`, which may do damage with the given effect to the files of a stopped node.
+  void damage(NodeId node, FaultEffect effect, Timeline.Work work) throws IOException {
+    if (nodes.state(node) != NodeState.STOPPED || !nodes.hasData(node)) {
+      // Without a consistent backup, the damage can be neither verified nor repaired.
+      work.perform();
+      onDamage.accept(node, effect);
+    } else if (archive.change(node, work)) {
+      onDamage.accept(node, effect);
+    }
+  }
+
+  /// Reports the stalls and the loss of the hosts to `listener`.
+  public void watchHosts(Cluster.HostListener listener) {
+    leases.stream()
+        .filter(lease -> lease.host() != ShellHost.LOCAL)
+        .forEach(lease -> lease.watch(listener));
   }
 
   void onDamage(BiConsumer<NodeId, FaultEffect> listener) {
@@ -202,6 +237,10 @@ public final class MachineConditions implements Closeable {
 
   void onRepair(Consumer<NodeId> listener) {
     onRepair = listener;
+  }
+
+  public void remark(String text) {
+    remarks.add(text);
   }
 
   /// Returns the notes for the user that have accumulated since the last call.
@@ -251,6 +290,11 @@ public final class MachineConditions implements Closeable {
     }
   }
 
+  /// Prepares to suspend a node's process group and then [#cutPower], in an instant.
+  public Tripwire preparePowerCut(NodeId node, long pid) throws IOException {
+    return disks.orElseThrow().diskFor(node).preparePowerCut(List.of(pid));
+  }
+
   /// Discards the unsynced data of a node that has exited.
   ///
   /// @throws UnsupportedOperationException if the node has no disk of its own
@@ -276,6 +320,7 @@ public final class MachineConditions implements Closeable {
     disks.ifPresent(parts::add);
     parts.add(archive);
     clocks.ifPresent(parts::add);
+    parts.add(() -> BestEffort.forEachInParallel(leases, HostLease::close));
     BestEffort.forEach(parts, Closeable::close);
   }
 }

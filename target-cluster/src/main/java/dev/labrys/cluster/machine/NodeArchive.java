@@ -4,76 +4,84 @@ import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeFiles.Whole;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FileTrees;
+import dev.labrys.cluster.host.Host;
 import dev.labrys.history.record.NodeState;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Damages the data files of nodes, and keeps backups from before the damage and from the last
 /// start.
 final class NodeArchive implements Closeable {
-
   /// The position of a flipped bit: near the start of a file, so that the following data proves
   /// that the file was complete.
   private static final int FLIPPED_BYTE_OFFSET = 13;
 
-  /// The bytes of a torn write: shorter than most records, and not valid in any format.
-  private static final byte[] TORN = HexFormat.of().parseHex("a5".repeat(13));
+  /// The bytes of a torn write, as escapes for `printf`: shorter than most records, and not valid
+  /// in any format.
+  private static final String TORN = "\\0245".repeat(13);
 
   private final Program program;
   private final RunningNodes nodes;
-  private final Path folder;
+  private final Function<NodeId, NodeHome> homes;
   private final Map<NodeId, NodeFiles> desired = new ConcurrentHashMap<>();
 
-  /// Damage that has been applied but that the node has not yet started with.
+  /// The damage that has been applied since the node last started.
   private final Map<NodeId, NodeFiles> applied = new ConcurrentHashMap<>();
 
-  private final Set<Path> backups = ConcurrentHashMap.newKeySet();
+  /// The nodes whose files differ from their intact backup, and that have not started with them.
+  private final Set<NodeId> damaged = ConcurrentHashMap.newKeySet();
+
+  /// The backups on this machine. Those on other hosts end with their lease.
+  private final Set<Path> localBackups = ConcurrentHashMap.newKeySet();
 
   /// The number of bit flips in each file. The next one takes another bit, or it would undo the
   /// last.
   private final Map<Path, Integer> flips = new ConcurrentHashMap<>();
 
-  /// @param folder the run folder
-  NodeArchive(Program program, RunningNodes nodes, Path folder) {
+  NodeArchive(Program program, RunningNodes nodes, Function<NodeId, NodeHome> homes) {
     this.program = program;
     this.nodes = nodes;
-    this.folder = folder;
+    this.homes = homes;
   }
 
-  private Path copy(NodeId node, String kind) {
-    Path copy = folder.resolve(node.name() + kind);
-    backups.add(copy);
-    return copy;
+  private String run(NodeId node, Object... arguments) throws IOException {
+    return homes.apply(node).run(Host.FILES.command(arguments));
   }
 
-  private Path preDamageBackup(NodeId node) {
-    return copy(node, ".intact");
+  private Path backup(NodeId node, String kind) {
+    NodeHome home = homes.apply(node);
+    Path backup = home.folder().resolve(node.name() + kind);
+    if (home.isLocal()) {
+      localBackups.add(backup);
+    }
+    return backup;
+  }
+
+  private Path intactBackup(NodeId node) {
+    return backup(node, ".intact");
   }
 
   private Path startupBackup(NodeId node) {
-    return copy(node, ".old");
+    return backup(node, ".old");
   }
 
   /// Copies the files with which a node is about to start, unless they are damaged.
   void backUp(NodeId node) throws IOException {
-    if (!applied.containsKey(node)) {
-      FileTrees.copy(nodes.data(node), startupBackup(node));
+    if (!damaged.contains(node)) {
+      run(node, "copy", nodes.data(node), startupBackup(node));
     }
   }
 
@@ -83,72 +91,73 @@ final class NodeArchive implements Closeable {
   /// @return whether this has changed a file
   boolean set(NodeId node, NodeFiles files) throws IOException {
     desired.put(node, files);
-    NodeFiles before = applied.getOrDefault(node, Whole.INTACT);
-    if (files == Whole.INTACT || files.equals(before)) {
+    if (files == Whole.INTACT || (damaged.contains(node) && files.equals(applied.get(node)))) {
       return false;
     }
     if (nodes.state(node) != NodeState.STOPPED) {
       throw new IOException("files of %s can't be changed while it runs".formatted(node));
     }
-    Path data = nodes.data(node);
-    if (before == Whole.INTACT) {
-      FileTrees.copy(data, preDamageBackup(node));
-    } else {
-      copyDurably(preDamageBackup(node), data);
+    if (damaged.contains(node)) {
+      restore(node);
     }
     applied.put(node, files);
-    damage(node, files, data);
-    if (hasSameFiles(data, preDamageBackup(node))) {
-      applied.remove(node);
-    }
-    return applied.containsKey(node);
+    return change(node, () -> damage(node, files, nodes.data(node)));
   }
 
-  private static boolean hasSameFiles(Path first, Path second) throws IOException {
-    List<Path> names = names(first);
-    if (!names.equals(names(second))) {
-      return false;
-    }
-    for (Path name : names) {
-      if (isFile(first.resolve(name)) != isFile(second.resolve(name))
-          || (isFile(first.resolve(name))
-              && Files.mismatch(first.resolve(name), second.resolve(name)) >= 0)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static List<Path> names(Path folder) throws IOException {
-    return FileTrees.tree(folder).stream().map(folder::relativize).sorted().toList();
-  }
-
-  private static boolean isFile(Path path) {
-    return Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS);
-  }
-
-  /// Clears the recorded damage of a node whose disk lost power and reverted to its synced state.
-  /// Damage that is [set][#set] again is applied again.
+  /// Performs `work`, which may damage the files of a stopped node, so that they can be restored.
   ///
-  /// @return whether the power loss undid damage that will not be reapplied
-  boolean forgetDamage(NodeId node) {
-    return applied.remove(node) != null && desired.getOrDefault(node, Whole.INTACT) == Whole.INTACT;
+  /// @return whether it has changed a file
+  boolean change(NodeId node, Timeline.Work work) throws IOException {
+    boolean wasIntact = !damaged.contains(node);
+    if (wasIntact) {
+      saveIntact(node);
+      damaged.add(node);
+    }
+    String before = run(node, "digest", nodes.data(node));
+    work.perform();
+    boolean hasChanged = !run(node, "digest", nodes.data(node)).equals(before);
+    if (wasIntact && !hasChanged) {
+      forget(node);
+    }
+    return hasChanged;
+  }
+
+  /// If the runner dies, the host of a node that outlives the run kills it, in case it is starting,
+  /// and restores its files.
+  private void saveIntact(NodeId node) throws IOException {
+    NodeHome home = homes.apply(node);
+    if (home.kill().isPresent()) {
+      home.lease().arm("backup", home.asOwner(List.of("rm", "-rf", intactBackup(node).toString())));
+    }
+    run(node, "copy", nodes.data(node), intactBackup(node));
+    if (home.kill().isPresent()) {
+      home.lease()
+          .arm(
+              "restore",
+              home.asOwner(Host.FILES.command("restore", intactBackup(node), nodes.data(node))));
+      home.lease().arm("kill", home.kill().get());
+    }
   }
 
   private void damage(NodeId node, NodeFiles files, Path data) throws IOException {
     switch (files) {
       case Whole.INTACT -> throw new IllegalArgumentException("no damage to apply");
-      case Whole.WIPED -> FileTrees.empty(data);
-      case Whole.ROLLED_BACK -> copyDurably(startupBackup(node), data);
+      case Whole.WIPED -> run(node, "empty", data);
+      case Whole.ROLLED_BACK -> run(node, "restore", startupBackup(node), data);
       case NodeFiles.Damaged(NodeFiles.Part part, NodeFiles.DamageType damage) -> {
-        for (Path targetFile :
-            select(program.as(Program.DataFiles.class).files(part, data), damage)) {
-          // The target of a symbolic link may not belong to the node, and has no backup.
-          if (!targetFile.toRealPath().startsWith(data.toRealPath())) {
-            throw new IOException(
-                "%s links to a file outside the data directory of %s".formatted(targetFile, node));
+        for (Path name : select(node, part, damage)) {
+          Path file = data.resolve(name);
+          switch (damage) {
+            case BIT_FLIP ->
+                run(
+                    node,
+                    "flip",
+                    file,
+                    FLIPPED_BYTE_OFFSET,
+                    1 << ((flips.merge(file, 1, Integer::sum) - 1) % Byte.SIZE));
+            case TRUNCATE -> run(node, "halve", file);
+            case TORN_WRITE -> run(node, "append", file, TORN);
           }
-          damage(targetFile, damage);
         }
       }
     }
@@ -156,8 +165,15 @@ final class NodeArchive implements Closeable {
 
   /// Selects one file in each directory, because a server with several Raft groups has one for
   /// each. A node may have none yet, as before its first snapshot.
-  private static Collection<Path> select(List<Path> files, NodeFiles.DamageType damage) {
-    return files.stream()
+  private Collection<Path> select(NodeId node, NodeFiles.Part part, NodeFiles.DamageType damage)
+      throws IOException {
+    return run(node, "list", nodes.data(node))
+        .lines()
+        .map(line -> Path.of(line).normalize())
+        // A name with a line break yields lines that may be any path.
+        .filter(file -> !file.isAbsolute() && !file.startsWith(".."))
+        .filter(file -> program.as(Program.DataFiles.class).holds(part, file))
+        .sorted()
         .collect(
             Collectors.toMap(
                 file -> file.resolveSibling(""),
@@ -167,59 +183,37 @@ final class NodeArchive implements Closeable {
         .values();
   }
 
-  private void damage(Path targetFile, NodeFiles.DamageType damage) throws IOException {
-    try (RandomAccessFile file = new RandomAccessFile(targetFile.toFile(), "rw")) {
-      switch (damage) {
-        case BIT_FLIP -> {
-          long position = Math.min(FLIPPED_BYTE_OFFSET, file.length() / 2);
-          file.seek(position);
-          int old = file.read();
-          file.seek(position);
-          file.write(old ^ (1 << ((flips.merge(targetFile, 1, Integer::sum) - 1) % Byte.SIZE)));
-        }
-        case TRUNCATE -> file.setLength(file.length() / 2);
-        case TORN_WRITE -> {
-          file.seek(file.length());
-          file.write(TORN);
-        }
-      }
-    }
+  /// Clears the recorded damage of a node whose disk lost power and reverted to its synced state.
+  /// Damage that is [set][#set] again is applied again.
+  ///
+  /// @return whether the power loss undid damage that will not be reapplied
+  boolean forgetDamage(NodeId node) {
+    return damaged.remove(node) && desired.getOrDefault(node, Whole.INTACT) == Whole.INTACT;
   }
 
   /// Returns whether a node that fails to start should have its original files restored.
   boolean shouldRestore(NodeId node) {
-    return applied.containsKey(node) && desired.get(node) == Whole.INTACT;
+    return damaged.contains(node) && desired.getOrDefault(node, Whole.INTACT) == Whole.INTACT;
   }
 
   /// Restores the original files of a stopped node.
   void restore(NodeId node) throws IOException {
-    copyDurably(preDamageBackup(node), nodes.data(node));
+    run(node, "restore", intactBackup(node), nodes.data(node));
+    forget(node);
   }
 
-  /// Replaces the data of a node. The node relies on having synced it, so a power loss must not
-  /// empty the copies.
-  static void copyDurably(Path backup, Path data) throws IOException {
-    FileTrees.copy(backup, data);
-    try (Stream<Path> paths = Files.walk(data)) {
-      for (Path path : paths.toList()) {
-        if (isFile(path) || Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-          try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-          }
-        }
-      }
-    }
-  }
-
-  /// Records that a node has started with its current files.
-  void onStarted(NodeId node) {
+  /// Accepts the current files of a node, because it has started with them or they are intact.
+  void forget(NodeId node) throws IOException {
     applied.remove(node);
+    if (damaged.remove(node)) {
+      // In this order, the files are never restored under a running node.
+      homes.apply(node).lease().disarm("restore");
+      homes.apply(node).lease().disarm("kill");
+    }
   }
 
   @Override
   public void close() throws IOException {
-    for (Path path : new TreeSet<>(backups)) {
-      FileTrees.delete(path);
-    }
+    BestEffort.forEach(new TreeSet<>(localBackups), FileTrees::delete);
   }
 }

@@ -3,29 +3,21 @@ package dev.labrys.cluster.machine;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.BestEffort;
-import dev.labrys.cluster.host.RunTag;
-import dev.labrys.cluster.host.ShutdownCleanup;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /// The [LoopDisk]s of a cluster's nodes, which hold their data.
 final class NodeDisks implements Closeable {
 
-  private final Path folder;
-  private final RunTag run = RunTag.next();
+  private final Function<NodeId, NodeHome> homes;
   private final Map<NodeId, LoopDisk> disks = new ConcurrentHashMap<>();
   private final Map<NodeId, NodeConditions.Disk> desired = new ConcurrentHashMap<>();
-  private final ShutdownCleanup shutdownCleanup =
-      new ShutdownCleanup("a disk is left behind", this::detachAll);
 
-  /// @param folder the run folder
-  NodeDisks(Path folder) {
-    this.folder = folder;
-    shutdownCleanup.register();
+  NodeDisks(Function<NodeId, NodeHome> homes) {
+    this.homes = homes;
   }
 
   /// Returns whether a loop disk can produce this state. The program has to simulate the others.
@@ -40,8 +32,7 @@ final class NodeDisks implements Closeable {
   LoopDisk diskFor(NodeId node) throws IOException {
     LoopDisk disk = disks.get(node);
     if (disk == null) {
-      Files.createDirectories(folder);
-      disk = new LoopDisk(folder, node, run);
+      disk = new LoopDisk(homes.apply(node), node);
       disks.put(node, disk);
       disk.create();
     }
@@ -76,14 +67,9 @@ final class NodeDisks implements Closeable {
     applyFill(node);
   }
 
-  private void detachAll() throws IOException {
-    BestEffort.forEach(disks.values(), LoopDisk::detach);
-  }
-
   /// Unmounts all disks, after the nodes have exited.
   @Override
   public void close() throws IOException {
-    BestEffort.forEach(disks.values(), LoopDisk::remove);
-    shutdownCleanup.close();
+    BestEffort.forEachInParallel(disks.values(), LoopDisk::remove);
   }
 }

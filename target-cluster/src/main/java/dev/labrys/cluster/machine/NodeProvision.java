@@ -1,6 +1,8 @@
 package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.Capability;
+import dev.labrys.cluster.host.HostLease;
+import dev.labrys.cluster.host.ShellHost;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -16,11 +18,14 @@ public enum NodeProvision {
   /// The files of each node are backed up before each start.
   BACKUPS;
 
-  /// Returns why this machine cannot perform this step; empty if a probe succeeded.
-  Optional<String> unavailableReason() {
+  /// Returns why a host cannot perform this step; empty if a probe succeeded.
+  Optional<String> unavailableReason(HostLease lease) {
     return switch (this) {
-      case ADJUSTABLE_CLOCKS -> Faketime.unavailableReason();
-      case OWN_DISKS -> LoopDisk.unavailableReason();
+      case ADJUSTABLE_CLOCKS ->
+          lease.host() == ShellHost.LOCAL
+              ? Faketime.unavailableReason()
+              : Optional.of("this needs nodes on this machine: omit --hosts");
+      case OWN_DISKS -> LoopDisk.unavailableReason(lease);
       case BACKUPS -> Optional.empty();
     };
   }

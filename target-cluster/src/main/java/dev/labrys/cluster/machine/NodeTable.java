@@ -65,8 +65,13 @@ final class NodeTable<N extends MachineNode> implements RunningNodes {
 
   @Override
   public Path data(NodeId node) throws IOException {
-    Optional<Path> data = get(node).node().localData();
+    Optional<Path> data = get(node).node().hostData();
     return data.orElseThrow(
         () -> new IOException("the data of %s is not accessible".formatted(node)));
+  }
+
+  @Override
+  public boolean hasData(NodeId node) throws IOException {
+    return get(node).node().hostData().isPresent();
   }
 }

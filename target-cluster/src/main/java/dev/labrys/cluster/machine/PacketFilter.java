@@ -1,217 +1,189 @@
 package dev.labrys.cluster.machine;
 
-import dev.labrys.cluster.config.Durations;
-import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.Bridge;
+import dev.labrys.cluster.DirectedLink;
+import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.Host;
+import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.RunTag;
-import java.io.BufferedReader;
-import java.io.BufferedWriter;
+import dev.labrys.cluster.host.Script;
+import dev.labrys.cluster.host.ShellWords;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/// An nftables table that drops packets between given addresses on a bridge.
+/// An nftables table that drops packets, either on the bridge that connects all nodes or on the
+/// host of one.
 ///
-/// The table is owned by an `nft` process that runs until this object is closed or the JVM exits.
-/// The kernel protects the table from other processes and removes it when its owner exits. The
-/// process stays in its original network namespace even if that namespace is deleted or its name is
-/// reused.
-final class PacketFilter implements AutoCloseable {
-  private static final Pattern COUNT = Pattern.compile("packets (\\d+)");
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
-  private static final String ERROR = "Error:";
+/// Each change replaces the whole table in one transaction. The lease of the host removes it if the
+/// runner dies. Rules match only the addresses of nodes and of the runner's clients, so
+/// administrators can always reach a host.
+final class PacketFilter {
+  /// The rate of loss on a link that is cut, in parts per million.
+  static final int ALL = 1_000_000;
 
-  /// A command that `nft` handles without calling into the kernel. Its output marks the end of the
-  /// output of earlier commands.
-  private static final String MARKER_COMMAND = "describe ip saddr";
+  private static final Script PACKETS = Script.of(PacketFilter.class, "packets.sh");
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Pattern COUNTER =
+      Pattern.compile("counter packets [1-9]\\d* bytes \\d+ comment \"(\\S+)\"");
 
-  private static final String MARKER_OUTPUT = "payload expression";
+  private final HostLease lease;
+  private final List<String> namespace;
+  private final boolean isOnBridge;
+  private final String table;
 
-  private final String table = "labrys_" + RunTag.next();
+  /// The arguments of the last change; empty if there are no rules, or the change has failed.
+  private List<String> applied = List.of();
 
-  /// The counter name of each pair for which a rule was ever added.
-  private final Map<AddressPair, String> counters = new HashMap<>();
-
-  private final Process nft;
-  private final BufferedWriter stdin;
-  private final BufferedReader stdout;
-
-  private PacketFilter(Process nft) {
-    this.nft = nft;
-    this.stdin = nft.outputWriter();
-    this.stdout = nft.inputReader();
-  }
-
-  /// Creates a filter that drops nothing yet.
+  /// What happens to the packets of a link.
   ///
-  /// @param namespacePrefix the prefix for commands in the network namespace of the bridge; empty
-  ///   for the runner's namespace
-  static PacketFilter start(List<String> namespacePrefix) throws IOException {
-    List<String> command = new ArrayList<>(namespacePrefix);
-    // Use a new session so that Ctrl-C does not terminate it.
-    command.addAll(List.of("setsid", "nft", "--interactive"));
-    PacketFilter filter =
-        new PacketFilter(ExternalCommand.builder(command).redirectErrorStream(true).start());
-    try {
-      filter.create();
-      return filter;
-    } catch (IOException e) {
-      filter.close();
-      throw e;
-    }
+  /// @param match selects the packets, in the syntax of nftables
+  /// @param lost the rate of loss in parts per million
+  /// @param isDiverted whether a [DelayLine] delivers them instead of the bridge
+  record Rule(DirectedLink link, String match, int lost, boolean isDiverted) {}
+
+  private PacketFilter(HostLease lease, List<String> namespace, boolean isOnBridge) {
+    this.lease = lease;
+    this.namespace = namespace;
+    this.isOnBridge = isOnBridge;
+    this.table = (isOnBridge ? "bridge" : "inet") + " labrys_" + RunTag.next();
   }
 
-  /// Returns why packet filtering is unavailable; empty if a probe succeeded.
-  static Optional<String> unavailableReason() {
-    AddressPair probe = new AddressPair("192.0.2.1", "192.0.2.2");
-    try (PacketFilter filter = start(List.of("unshare", "--net", "--"))) {
-      filter.drop(List.of(probe), Map.of(probe, 1));
+  /// Returns a filter for all packets on a local bridge.
+  static PacketFilter on(Bridge bridge, HostLease lease) {
+    return new PacketFilter(
+        lease,
+        bridge.namespace().map(file -> List.of("nsenter", "--net=" + file, "--")).orElse(List.of()),
+        true);
+  }
+
+  /// Returns a filter for the packets that a host receives.
+  static PacketFilter on(HostLease lease) {
+    return new PacketFilter(lease, List.of(), false);
+  }
+
+  /// Returns why packets can't be dropped on a host; empty if they can.
+  static Optional<String> dropProblem(Host host) {
+    return problem(host, "can_drop");
+  }
+
+  /// Returns why packets can't be delayed on a host; empty if they can.
+  static Optional<String> delayProblem(Host host) {
+    return problem(host, "can_delay");
+  }
+
+  private static Optional<String> problem(Host host, String probe) {
+    try {
+      host.run(host.asRoot(PACKETS.command(probe)));
       return Optional.empty();
     } catch (IOException e) {
-      return Optional.of(
-          "dropping packets needs root on Linux 5.12 or newer, and the programs nft (nftables 0.9.9"
-              + " or newer), setsid, unshare and nsenter (util-linux): "
-              + e.getMessage());
+      return Optional.of("on %s, %s".formatted(host.name(), ExternalCommand.cause(e)));
     }
   }
 
-  /// Creates the table with three hooks: `forward` for packets between nodes, and `input` and
-  /// `output` for the host's packets. A delayed packet is not forwarded: its copy is received, and
-  /// later sent.
-  private void create() throws IOException {
-    execute(
-        """
-        add table bridge %s { flags owner; \
-        counter dropped { }; counter lost { }; \
-        set cut { type ipv4_addr . ipv4_addr; }; \
-        set delayed { type ipv4_addr . ipv4_addr; }; \
-        chain lossy { }; chain counting { }; \
-        chain dropping { jump counting; \
-        ip saddr . ip daddr @cut counter name dropped drop; jump lossy; }; \
-        chain forwarded { type filter hook forward priority 0; policy accept; \
-        ip saddr . ip daddr @delayed drop; jump dropping; }; \
-        chain sent { type filter hook output priority 0; policy accept; \
-        ip saddr . ip daddr @delayed accept; jump dropping; }; \
-        chain received { type filter hook input priority 0; policy accept; jump dropping; }; }\
-        """
-            .formatted(table));
-  }
-
-  /// Atomically replaces all rules: drops all packets between the `blocked` addresses, and the
-  /// given number of packets per million between the `lossy` ones.
-  void drop(List<AddressPair> blocked, Map<AddressPair, Integer> lossy) throws IOException {
-    for (AddressPair pair : Stream.concat(blocked.stream(), lossy.keySet().stream()).toList()) {
-      addCounter(pair);
-    }
-    StringBuilder commands = new StringBuilder();
-    commands.append("flush set bridge %1$s cut; flush chain bridge %1$s lossy".formatted(table));
-    for (AddressPair pair : blocked) {
-      commands.append(
-          "; add element bridge %s cut { %s . %s }".formatted(table, pair.from(), pair.to()));
-    }
-    lossy.forEach((pair, lost) ->
-        commands.append(
-            ("; add rule bridge %s lossy ip saddr %s ip daddr %s numgen random mod 1000000 <= %d"
-                    + " counter name lost drop")
-                .formatted(table, pair.from(), pair.to(), lost - 1)));
-    execute(commands.toString());
-  }
-
-  /// Stops forwarding the packets of exactly these pairs, which a [DelayLine] delivers instead.
-  void divert(Set<AddressPair> delayed) throws IOException {
-    StringBuilder commands = new StringBuilder("flush set bridge %s delayed".formatted(table));
-    for (AddressPair pair : delayed) {
-      addCounter(pair);
-      commands.append(
-          "; add element bridge %s delayed { %s . %s }".formatted(table, pair.from(), pair.to()));
-    }
-    execute(commands.toString());
-  }
-
-  private void addCounter(AddressPair pair) throws IOException {
-    if (!counters.containsKey(pair)) {
-      String counter = "pair" + counters.size();
-      execute(
-          ("add counter bridge %1$s %2$s; add rule bridge %1$s counting ip saddr %3$s ip daddr %4$s"
-                  + " counter name %2$s")
-              .formatted(table, counter, pair.from(), pair.to()));
-      counters.put(pair, counter);
-    }
-  }
-
-  /// Returns the number of packets seen for `pair`, including dropped ones, since its first rule
-  /// was added.
-  long packets(AddressPair pair) throws IOException {
-    String counter = counters.get(pair);
-    return counter == null ? 0 : count(counter);
-  }
-
-  /// Returns the number of packets dropped on blocked links.
-  long dropped() throws IOException {
-    return count("dropped");
-  }
-
-  /// Returns the number of packets dropped by random loss.
-  long lost() throws IOException {
-    return count("lost");
-  }
-
-  private long count(String counter) throws IOException {
-    String output = execute("list counter bridge %s %s".formatted(table, counter));
-    Matcher count = COUNT.matcher(output);
-    if (!count.find()) {
-      throw new IOException("unexpected nft output for a counter: " + output);
-    }
-    return Long.parseLong(count.group(1));
-  }
-
-  /// Executes a line of commands atomically.
+  /// Returns the expression that matches an address, which may be IPv6.
   ///
-  /// @return the output
-  private String execute(String commands) throws IOException {
-    try {
-      stdin.write(commands + "\n" + MARKER_COMMAND + "\n");
-      stdin.flush();
-    } catch (IOException e) {
-      // The process has exited; its output, read below, gives the reason.
-    }
-    List<String> output = new ArrayList<>();
-    String line = readLine();
-    while (line != null && !line.contains(MARKER_OUTPUT)) {
-      output.add(line.strip());
-      line = readLine();
-    }
-    if (line == null) {
-      throw new IOException("nft has exited: " + String.join("; ", output));
-    }
-    Optional<String> error =
-        output.stream().filter(outputLine -> outputLine.contains(ERROR)).findFirst();
-    if (error.isPresent()) {
-      throw new IOException("nft: " + error.get());
-    }
-    return String.join(" ", output);
+  /// @param field `saddr` or `daddr`
+  static String match(String field, String address) {
+    return "%s %s %s".formatted(address.contains(":") ? "ip6" : "ip", field, address);
   }
 
-  private @Nullable String readLine() throws IOException {
-    if (!Await.untilUninterruptibly(TIMEOUT, () -> stdout.ready() || !nft.isAlive())) {
-      close();
-      throw new IOException("nft did not respond within " + Durations.format(TIMEOUT.toNanos()));
+  /// Replaces all rules.
+  ///
+  /// @param delays the delay of the packets that the host sends to each of its peers, always in the
+  ///   same order; empty if none is delayed
+  /// @return the links that carried packets under the previous rules, in the form `n1>n2`
+  /// @throws IOException if that fails, or another program has removed the previous rules
+  synchronized Set<String> replace(
+      List<Rule> rules, SequencedMap<String, Optional<LinkState.Delayed>> delays)
+      throws IOException {
+    boolean hadRules = !applied.isEmpty();
+    List<String> arguments =
+        rules.isEmpty() && delays.isEmpty() ? List.of() : arguments(rules, delays);
+    boolean isUnchanged = hadRules && arguments.equals(applied);
+    applied = List.of();
+    String counters = "";
+    if (arguments.isEmpty()) {
+      try (Closeable _ = () -> lease.heal(table, TIMEOUT)) {
+        counters = hadRules ? lease.command(command("counters", List.of())).output() : "";
+      }
+    } else {
+      String action = isUnchanged ? "counters" : hadRules ? "update" : "replace";
+      counters = lease.injection(table, command(action, arguments), removal()).output();
+      applied = arguments;
     }
-    return stdout.readLine();
+    return COUNTER
+        .matcher(counters)
+        .results()
+        .map(counter -> counter.group(1))
+        .collect(Collectors.toSet());
   }
 
-  /// Removes the table.
-  @Override
-  public void close() {
-    nft.destroyForcibly().onExit().join();
+  /// Returns the command that removes the rules. They have gone already if their namespace has.
+  private List<String> removal() {
+    List<String> removal = command("remove", List.of());
+    return namespace.isEmpty()
+        ? removal
+        : List.of("/bin/sh", "-c", ShellWords.join(removal) + " || true");
+  }
+
+  private List<String> command(String action, List<String> arguments) {
+    return lease
+        .host()
+        .asRoot(
+            Stream.concat(namespace.stream(), PACKETS.command(action, table, arguments).stream())
+                .toList());
+  }
+
+  private List<String> arguments(
+      List<Rule> rules, SequencedMap<String, Optional<LinkState.Delayed>> delays) {
+    List<String> arguments = new ArrayList<>(List.of(chains(rules)));
+    delays.forEach((peer, delay) ->
+        arguments.addAll(
+            List.of(
+                peer,
+                delay.map(LinkState.Delayed::delayNanos).orElse(0L) / 1_000 + "us",
+                delay.map(LinkState.Delayed::jitterNanos).orElse(0L) / 1_000 + "us")));
+    return arguments;
+  }
+
+  /// A bridge has three hooks: `forward` for packets between nodes, and `input` and `output` for
+  /// those of its machine. A diverted packet is not forwarded: its copy is received, and later
+  /// sent.
+  private String chains(List<Rule> rules) {
+    StringBuilder links = new StringBuilder();
+    StringBuilder diverted = new StringBuilder();
+    for (Rule rule : rules) {
+      links.append("%s counter comment \"%s\"; ".formatted(rule.match(), rule.link()));
+      if (rule.lost() == ALL) {
+        links.append(rule.match()).append(" drop; ");
+      } else if (rule.lost() > 0) {
+        links.append(
+            "%s numgen random mod %d < %d drop; ".formatted(rule.match(), ALL, rule.lost()));
+      }
+      if (rule.isDiverted()) {
+        diverted.append(rule.match()).append(" %1$s; ");
+      }
+    }
+    String chains = "chain links { %s}; ".formatted(links) + hook("input", "");
+    return isOnBridge
+        ? chains
+            + hook("forward", diverted.toString().formatted("drop"))
+            + hook("output", diverted.toString().formatted("accept"))
+        : chains;
+  }
+
+  private static String hook(String name, String firstRules) {
+    return "chain on_%s { type filter hook %1$s priority -10; policy accept; %sjump links; }; "
+        .formatted(name, firstRules);
   }
 }

@@ -28,6 +28,11 @@ public interface RunningNodes {
     return port -> address(node, port);
   }
 
-  /// Returns the path of a node's persistent data, as seen by this process.
+  /// Returns the path of a node's persistent data, on its [host][NodeHome].
   Path data(NodeId node) throws IOException;
+
+  /// Returns whether the [#data] of a node is accessible.
+  default boolean hasData(NodeId node) throws IOException {
+    return true;
+  }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /// empty][Program.Rejoining].
 public final class Rejoins {
   /// The cluster operations that removing and adding a node require.
-  public interface Host extends Cluster {
+  public interface Members extends Cluster {
     /// Notes that a node may shut down. A crash is still reported.
     void expectShutdown(NodeId node);
 
@@ -54,7 +54,7 @@ public final class Rejoins {
 
   /// See [Cluster.Membership#members]. A removal that has begun is completed even if the node is
   /// wanted again, because it is not known whether it has taken effect.
-  public boolean change(Host cluster, SortedSet<NodeId> members, Set<NodeId> learners)
+  public boolean change(Members cluster, SortedSet<NodeId> members, Set<NodeId> learners)
       throws IOException {
     cluster
         .capabilities()
@@ -97,7 +97,7 @@ public final class Rejoins {
     return true;
   }
 
-  private boolean request(Host cluster, Set<NodeId> joining) throws IOException {
+  private boolean request(Members cluster, Set<NodeId> joining) throws IOException {
     SortedSet<NodeId> members = new TreeSet<>(cluster.nodes());
     members.removeIf(node -> isAbsent(node) && !joining.contains(node));
     return program.as(Program.Admin.class).members(Runbook.nodesOf(cluster), members);

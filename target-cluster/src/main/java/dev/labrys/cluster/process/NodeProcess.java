@@ -2,60 +2,72 @@ package dev.labrys.cluster.process;
 
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.NodeSetup;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.Host;
 import dev.labrys.cluster.host.ProcessGuard;
 import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.ShellHost;
 import dev.labrys.cluster.machine.MachineNode;
-import dev.labrys.cluster.machine.Suspension;
+import dev.labrys.cluster.machine.NodeHome;
+import dev.labrys.cluster.machine.ProcessCommands;
+import dev.labrys.cluster.machine.Tripwire;
 import dev.labrys.cluster.watch.ExitWatch;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.UnexpectedExit;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A node that runs as a local process group, which terminates with this JVM even if the JVM is
-/// killed.
+/// A node that runs as a process group, on this machine or on another.
 final class NodeProcess implements MachineNode {
-
   /// How often the size of the log is checked.
   private static final long TRIM_INTERVAL_MILLIS = 100;
 
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
   private final NodeId node;
-  private final Path folder;
+  private final ShellHost host;
+  private final NodeHome home;
   private final NodeLog log;
   private final RunTag owner;
-  private volatile @Nullable Process process;
-  private boolean isPaused;
+  private final UnaryOperator<List<String>> inNamespace;
+  private final ExitWatch exits = new ExitWatch(this::exit);
+  private volatile @Nullable NodeSession session;
+  private volatile boolean isPaused;
   private volatile Map<String, String> environment = Map.of();
   private @Nullable ScheduledExecutorService trimmer;
 
-  private final ExitWatch exits = new ExitWatch(this::exit);
-
-  /// The machine's OOM kill count when the process was started.
-  private long memoryKills;
-
   /// Creates a stopped node.
   ///
-  /// @param folder the run folder
-  NodeProcess(NodeId node, Path folder, RunTag owner, List<String> crashMessages) {
+  /// @param owner the tag of its processes
+  /// @param inNamespace prepares a command for the node's host and namespaces
+  NodeProcess(
+      NodeId node,
+      NodeHome home,
+      NodeLog log,
+      RunTag owner,
+      UnaryOperator<List<String>> inNamespace) {
     this.node = node;
-    this.folder = folder;
-    this.log = new NodeLog(folder.resolve(node.name() + ".log"), crashMessages);
+    this.host = (ShellHost) home.lease().host();
+    this.home = home;
+    this.log = log;
     this.owner = owner;
+    this.inNamespace = inNamespace;
   }
 
   @Override
@@ -65,73 +77,75 @@ final class NodeProcess implements MachineNode {
 
   @Override
   public Path data() {
-    return folder.resolve(node.name());
+    return home.folder().resolve(node.name());
   }
 
+  /// The events of a node on another machine have the times of another clock.
   @Override
   public Path events() {
-    return folder.resolve(node.name() + ".events");
+    return home.isLocal() ? home.folder().resolve(node.name() + ".events") : NodeSetup.NO_EVENTS;
   }
 
   @Override
   public Path templates() {
-    return folder.resolve(node.name() + ".templates");
+    return home.folder().resolve(node.name() + ".templates");
   }
 
   @Override
   public NodeState state() {
-    if (process == null || !process.isAlive()) {
+    if (awaitExit(0)) {
       return NodeState.STOPPED;
     }
     return isPaused ? NodeState.PAUSED : NodeState.RUNNING;
   }
 
+  @Override
+  public OptionalLong hostPid() {
+    NodeSession current = session;
+    return current == null ? OptionalLong.empty() : current.pid();
+  }
+
   /// Starts the process without waiting until it is ready.
-  ///
-  /// @param command the complete command, derived from that of `launch`
-  void start(Launch launch, List<String> command) throws IOException {
+  void start(Launch launch) throws IOException {
     exits.expectExit();
     cleanUp();
-    Files.createDirectories(data());
+    home.lease().requireHeld();
     for (Map.Entry<String, String> file : launch.files().entrySet()) {
-      Files.writeString(
-          Files.createDirectories(templates()).resolve(file.getKey()), file.getValue());
+      host.write(templates().resolve(file.getKey()), file.getValue());
     }
     log.begin(launch.ready());
     environment = launch.environment();
-    ProcessBuilder builder =
-        guarded(command)
-            .directory(data().toFile())
-            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.file().toFile()));
-    memoryKills = countMemoryKills();
-    Process started = builder.start();
-    ProcessGuard.awaitStart(started);
-    process = started;
+    session =
+        new NodeSession(
+            builder(NodeSession.command(data(), withEnvironment(launch.command()))), log.file());
     isPaused = false;
     exits.markStarted();
     startTrimming();
   }
 
-  private ProcessBuilder guarded(List<String> command) {
-    ProcessBuilder builder = ProcessGuard.builder(command);
-    builder.environment().keySet().removeIf(name -> !NodeEnvironment.isDefault(name));
-    builder.environment().putAll(environment);
-    builder.environment().put(RunTag.VARIABLE, owner.text());
-    return builder.redirectErrorStream(true);
+  private List<String> withEnvironment(List<String> command) {
+    List<String> words = new ArrayList<>(List.of("env", RunTag.VARIABLE + "=" + owner));
+    environment.forEach((name, value) -> words.add(name + "=" + value));
+    words.addAll(command);
+    return inNamespace.apply(words);
+  }
+
+  private ProcessBuilder builder(List<String> command) {
+    ProcessBuilder builder = host.builder(command);
+    if (home.isLocal()) {
+      builder.environment().keySet().removeIf(name -> !NodeEnvironment.isDefault(name));
+    }
+    return builder;
   }
 
   /// Runs a command with the node's environment. It does not run in the data folder, which it would
   /// keep from being unmounted.
-  String execute(List<String> command, Duration timeout) throws IOException {
-    try {
-      return new ExternalCommand(guarded(command).directory(folder.toFile()))
-          .keepInputOpen()
-          .timeout(timeout)
-          .interruptible()
-          .output();
-    } catch (ExternalCommand.FailedException e) {
-      throw new IOException("the command %s: %s".formatted(e.reason(), e.lastOutput()), e);
-    }
+  @Override
+  public String execute(List<String> command, Duration timeout) throws IOException {
+    home.lease().requireHeld();
+    List<String> words =
+        Host.FILES.command("run_in", home.folder(), ProcessGuard.guarded(withEnvironment(command)));
+    return MachineNode.output(new ExternalCommand(builder(words)).keepInputOpen(), timeout);
   }
 
   private void startTrimming() {
@@ -153,20 +167,20 @@ final class NodeProcess implements MachineNode {
 
   @Override
   public boolean awaitExit(long millis) {
-    try {
-      return process == null || process.waitFor(millis, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return state() == NodeState.STOPPED;
-    }
+    NodeSession current = session;
+    return current == null
+        || Await.untilUninterruptibly(Duration.ofMillis(millis), () -> current.exit().isPresent());
   }
 
   @Override
   public String describeExit() {
-    if (process == null) {
-      return "was not started";
-    }
-    return process.isAlive() ? "is still running" : "exited with code " + process.exitValue();
+    return Optional.ofNullable(session)
+        .map(current ->
+            current
+                .exit()
+                .map(exit -> "exited with code " + exit.code())
+                .orElse("is still running"))
+        .orElse("was not started");
   }
 
   @Override
@@ -174,64 +188,15 @@ final class NodeProcess implements MachineNode {
     return exits.take();
   }
 
-  @Override
-  public Stream<ProcessHandle> visibleProcesses() {
-    return Optional.ofNullable(process).stream()
-        .flatMap(first -> Stream.concat(Stream.of(first.toHandle()), first.descendants()))
-        .filter(each -> each.isAlive() && !ProcessGuard.isGuard(each));
-  }
-
+  /// A node whose host is lost has not been seen to exit.
   @Override
   public Optional<UnexpectedExit> exit() {
-    if (process == null || process.isAlive()) {
-      return Optional.empty();
-    }
-    int code = process.exitValue();
-    boolean isMemoryKill = code == UnexpectedExit.KILLED && countMemoryKills() > memoryKills;
-    return Optional.of(
-        new UnexpectedExit(OptionalInt.of(code), isMemoryKill, log.tailWithStackTraces()));
-  }
-
-  /// Returns the OOM kills on this machine since boot; 0 if the kernel does not report them.
-  private static long countMemoryKills() {
-    try (Stream<String> lines = Files.lines(Path.of("/proc/vmstat"))) {
-      return lines
-          .filter(line -> line.startsWith("oom_kill "))
-          .mapToLong(line -> Long.parseLong(line.substring(line.indexOf(' ') + 1)))
-          .sum();
-    } catch (IOException e) {
-      return 0;
-    }
-  }
-
-  /// Sends `SIGTERM` to the main process, then to any that it left behind, such as the child of a
-  /// launcher script. Processes that do not exit in time are killed.
-  @Override
-  public void stop() throws IOException {
-    if (process == null) {
-      return;
-    }
-    exits.expectShutdown();
-    resume();
-    ProcessGuard.delay(process);
-    long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
-    ProcessGroup group = new ProcessGroup(process.toHandle());
-    process.toHandle().destroy();
-    if (awaitExit(STOP_TIMEOUT.toMillis()) && group.hasMember()) {
-      group.sendIfAlive(Signal.TERM);
-      group.awaitExit(deadline);
-    }
-    kill();
-  }
-
-  @Override
-  public void kill() throws IOException {
-    exits.expectExit();
-    if (process != null) {
-      new ProcessGroup(process.toHandle()).kill();
-      process.onExit().join();
-    }
-    cleanUp();
+    return Optional.ofNullable(session)
+        .flatMap(NodeSession::exit)
+        .filter(_ -> !home.lease().isLost())
+        .map(exit ->
+            new UnexpectedExit(
+                OptionalInt.of(exit.code()), exit.isMemoryKill(), log.tailWithStackTraces()));
   }
 
   @Override
@@ -239,47 +204,67 @@ final class NodeProcess implements MachineNode {
     exits.expectShutdown();
   }
 
-  /// Like [#halt], but faster, and without any waiting.
-  void suspend() {
-    if (process != null) {
-      Suspension.suspend(process.toHandle());
-      exits.expectExit();
+  @Override
+  public boolean stop() throws IOException {
+    exits.expectShutdown();
+    OptionalLong pid = hostPid();
+    if (session != null && pid.isPresent()) {
+      session.keepChildren();
+      isPaused = false;
+      if (!home.run(ProcessCommands.stop(pid.getAsLong())).isEmpty()) {
+        return false;
+      }
+      awaitExit(EXIT_TIMEOUT.toMillis());
     }
+    kill();
+    return true;
   }
 
   @Override
-  public void halt() throws IOException {
-    if (process != null) {
-      exits.expectExit();
-      new ProcessGroup(process.toHandle()).halt();
+  public void kill() throws IOException {
+    exits.expectExit();
+    signal(ProcessCommands.Action.DESTROY);
+    if (!awaitExit(EXIT_TIMEOUT.toMillis())) {
+      throw new IOException("%s was killed, but its exit was not reported".formatted(node));
     }
+    cleanUp();
+  }
+
+  /// Returns a tripwire that suspends the node, which must be running.
+  Tripwire prepareSuspension() {
+    return Objects.requireNonNull(session)::suspend;
   }
 
   /// Suspends all processes and waits until they have stopped. After a timeout, another call
   /// resumes waiting.
   @Override
   public void pause() throws IOException {
-    if (process != null && state() != NodeState.STOPPED) {
-      ProcessGroup group = new ProcessGroup(process.toHandle());
-      group.send(Signal.STOP);
-      isPaused = true;
-      group.awaitStopped();
-    }
+    isPaused = true;
+    signal(ProcessCommands.Action.PAUSE);
   }
 
   @Override
   public void resume() throws IOException {
-    if (process != null && state() == NodeState.PAUSED) {
-      new ProcessGroup(process.toHandle()).send(Signal.CONT);
+    if (isPaused) {
+      signal(ProcessCommands.Action.RESUME);
     }
     isPaused = false;
   }
 
-  /// Cleans up after the process has exited. By then the JVM has closed the pipe, which terminates
-  /// the guard.
-  private void cleanUp() throws IOException {
-    process = null;
+  private void signal(ProcessCommands.Action action) throws IOException {
+    OptionalLong pid = hostPid();
+    if (pid.isPresent()) {
+      home.run(action.on(List.of(pid.getAsLong())));
+    }
+  }
 
+  /// Ends the session, which kills the process group even if the host can't run commands.
+  void cleanUp() throws IOException {
+    NodeSession ended = session;
+    session = null;
+    if (ended != null) {
+      ended.close();
+    }
     if (trimmer != null) {
       trimmer.close();
       trimmer = null;

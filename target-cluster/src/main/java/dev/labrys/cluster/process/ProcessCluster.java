@@ -9,31 +9,39 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FreePorts;
+import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.MachineCluster;
+import dev.labrys.cluster.machine.NodeHome;
+import dev.labrys.cluster.machine.ProcessCommands;
+import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// A cluster of local processes, connected by the loopback interface or, when run as root, by
-/// network namespaces.
+/// A cluster of processes: on this machine, connected by the loopback interface or by network
+/// namespaces, or on other hosts.
 ///
 /// The loopback mode needs neither root nor containers. The nodes terminate whenever the JVM does.
-public final class ProcessCluster extends MachineCluster<NodeProcess> implements Cluster.Triggers {
+public final class ProcessCluster extends MachineCluster<NodeProcess>
+    implements Cluster.Triggers, Cluster.Remote {
 
   private final RunTag owner = RunTag.next();
   private final Capabilities capabilities;
@@ -41,8 +49,24 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
   private Optional<Namespaces> namespaces = Optional.empty();
   private Optional<HostNames> hostNames = Optional.empty();
 
-  private ProcessCluster(ProcessOptions options, Program program) {
-    super(options.cluster(), program);
+  /// The host of each node, unless they run on this machine.
+  private final Map<NodeId, Placement> placements;
+
+  /// A host, and the copy of the program there.
+  public record Placement(RemoteHost host, ProgramCopy program) {}
+
+  private ProcessCluster(
+      ClusterOptions options, Program program, Map<NodeId, Placement> placements) {
+    super(
+        options,
+        program,
+        placements.isEmpty()
+            ? localHomes(options)
+            : node -> {
+              HostLease lease = Objects.requireNonNull(placements.get(node)).host().lease();
+              return new NodeHome(lease, lease.folder());
+            });
+    this.placements = Map.copyOf(placements);
 
     this.capabilities =
         ProcessCapabilities.withLinks(
@@ -62,22 +86,47 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
         throw new UnsupportedOperationException(problem.get());
       }
     }
-    ProcessCluster cluster = new ProcessCluster(options, program);
+    ProcessCluster cluster = new ProcessCluster(options.cluster(), program, Map.of());
+    return cluster.start(() -> cluster.allocate(options.network()));
+  }
+
+  /// Starts the nodes on other hosts, and waits until they are ready.
+  public static ProcessCluster start(
+      ClusterOptions options, Program program, Map<NodeId, Placement> placements)
+      throws IOException {
+    ProcessCluster cluster = new ProcessCluster(options, program, placements);
+    return cluster.start(cluster::allocateOnHosts);
+  }
+
+  private ProcessCluster start(Timeline.Work allocation) throws IOException {
     try {
-      cluster.allocate(options.network());
-      cluster.startNodes();
-      return cluster;
+      Files.createDirectories(options.folder());
+      for (NodeId node : options.nodes()) {
+        machine.data(node);
+      }
+      allocation.perform();
+      startNodes();
+      return this;
     } catch (IOException | RuntimeException e) {
-      BestEffort.closeAfter(e, cluster::close);
+      BestEffort.closeAfter(e, this::close);
       throw e;
     }
   }
 
-  private void allocate(ProcessOptions.Network network) throws IOException {
-    Files.createDirectories(options.folder());
+  private void allocateOnHosts() throws IOException {
     for (NodeId node : options.nodes()) {
-      machine.data(node);
+      RemoteHost host = Objects.requireNonNull(placements.get(node)).host();
+      host.lease().arm("processes", ProcessCommands.destroyTagged(owner));
+      List<Integer> ports = new ArrayList<>();
+      while (ports.size() < program.ports().size()) {
+        ports.add(host.freePort());
+      }
+      allocate(node, host.address(), ports.iterator());
     }
+    connect(node -> Objects.requireNonNull(placements.get(node)).host().runner());
+  }
+
+  private void allocate(ProcessOptions.Network network) throws IOException {
     switch (network) {
       case LOOPBACK -> {
         Iterator<Integer> ports =
@@ -103,7 +152,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
         }
       }
     }
-    connect(namespaces.map(Namespaces::host).orElse(LOOPBACK));
+    connect(_ -> namespaces.map(Namespaces::host).orElse(LOOPBACK));
   }
 
   private void allocate(NodeId node, String host, Iterator<Integer> ports) {
@@ -111,7 +160,13 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
     for (String port : program.ports()) {
       nodePorts.put(port, new Address(host, ports.next()));
     }
-    NodeProcess process = new NodeProcess(node, options.folder(), owner, program.crashMessages());
+    NodeProcess process =
+        new NodeProcess(
+            node,
+            home(node),
+            new NodeLog(options.folder().resolve(node + ".log"), program.crashMessages()),
+            owner,
+            command -> inNamespace(node, command));
     add(node, process, nodePorts, Map.of());
   }
 
@@ -129,20 +184,21 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
   @Override
   protected Readiness launch(NodeId node) throws IOException {
     Launch launch = prepare(node, path -> path);
-    node(node).start(launch, inNamespace(node, launch.command()));
+    node(node).start(copy(node).withTranslatedFiles(launch));
     return launch.ready();
   }
 
-  @Override
-  protected String execute(NodeId node, List<String> command, Duration timeout) throws IOException {
-    return node(node).execute(inNamespace(node, command), timeout);
+  private ProgramCopy copy(NodeId node) {
+    return Optional.ofNullable(placements.get(node))
+        .map(Placement::program)
+        .orElse(ProgramCopy.NONE);
   }
 
   private List<String> inNamespace(NodeId node, List<String> command) {
     return namespaces
         .map(network -> network.wrap(node, command))
         .or(() -> hostNames.map(names -> names.wrap(node, command)))
-        .orElse(command);
+        .orElseGet(() -> command.stream().map(copy(node)::translate).toList());
   }
 
   @Override
@@ -182,6 +238,11 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
   }
 
   @Override
+  public void watchHosts(HostListener listener) {
+    machine.watchHosts(listener);
+  }
+
+  @Override
   public void onTriggeredCrash(Consumer<NodeId> listener) {
     crashes.listen(listener);
   }
@@ -200,9 +261,15 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
       });
       parts.add(() -> machine.release(node));
       parts.add(node(node)::kill);
+      parts.add(node(node)::cleanUp);
     }
     // Nodes may share a daemon, such as a port mapper, so daemons live until now.
-    parts.add(() -> ProcessLeftovers.kill(owner));
+    parts.add(() ->
+        BestEffort.forEach(
+            nodes(), node -> home(node).lease().heal("processes", Runbook.DEFAULT_TIMEOUT)));
+    if (placements.isEmpty()) {
+      parts.add(() -> ProcessLeftovers.kill(owner));
+    }
     parts.add(machine);
     parts.add(options.links()::close);
     namespaces.ifPresent(created -> parts.add(created::close));

@@ -1,15 +1,14 @@
 package dev.labrys.cluster.process;
 
-import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.ShellHost;
+import dev.labrys.cluster.machine.ProcessCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +22,7 @@ import java.util.regex.Pattern;
 /// Nodes are rarely left behind, since their guard kills them when the runner exits. Usually only
 /// daemons remain, which have left the process group of their node.
 public final class ProcessLeftovers implements Leftovers {
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
   private static final Pattern TAG = Pattern.compile("(?:^|\0)" + RunTag.VARIABLE + "=(\\w+)\0");
 
   @Override
@@ -53,15 +52,7 @@ public final class ProcessLeftovers implements Leftovers {
 
   /// Kills the processes with a tag, the groups that they lead, and any that they start meanwhile.
   static void kill(RunTag owner) throws IOException {
-    Await.retry(
-        TIMEOUT,
-        () -> {
-          List<ProcessHandle> left = byOwner().getOrDefault(owner, List.of());
-          BestEffort.forEach(left, process -> new ProcessGroup(process).kill());
-          if (!left.isEmpty()) {
-            throw new IOException("timed out killing the processes " + left);
-          }
-        });
+    ShellHost.LOCAL.run(ProcessCommands.destroyTagged(owner));
   }
 
   private static Map<RunTag, List<ProcessHandle>> byOwner() {

@@ -6,12 +6,13 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.machine.MachineConditions;
-import dev.labrys.cluster.machine.Suspension;
+import dev.labrys.cluster.machine.Tripwire;
 import dev.labrys.history.record.NodeState;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -41,6 +42,10 @@ final class TriggeredCrashes {
     private long chances;
 
     private boolean hasFired;
+
+    /// Present while the trigger can fire: it has not fired yet, and the node is running.
+    private Optional<Tripwire> tripwire = Optional.empty();
+
     private @Nullable IOException failure;
   }
 
@@ -58,10 +63,45 @@ final class TriggeredCrashes {
   }
 
   /// Waits for a crash in progress, and prevents others until the result is closed.
-  Closeable lock(NodeId node) {
-    Semaphore lock = slot(node).lock;
-    lock.acquireUninterruptibly();
-    return lock::release;
+  Closeable lock(NodeId node) throws IOException {
+    Slot slot = slot(node);
+    slot.lock.acquireUninterruptibly();
+    try {
+      // The caller may restart the node, or unmount its disk.
+      disarm(slot);
+    } catch (IOException e) {
+      slot.failure = e;
+    }
+    return () -> {
+      try {
+        arm(node, slot);
+      } finally {
+        slot.lock.release();
+      }
+    };
+  }
+
+  private void arm(NodeId node, Slot slot) throws IOException {
+    NodeProcess process = cluster.node(node);
+    OptionalLong pid = process.hostPid();
+    if (slot.trigger.isPresent()
+        && !slot.hasFired
+        && pid.isPresent()
+        && process.state() == NodeState.RUNNING) {
+      slot.tripwire =
+          Optional.of(
+              slot.trigger.get().loss() == CrashTrigger.Loss.POWER_LOSS
+                  ? machine.preparePowerCut(node, pid.getAsLong())
+                  : process.prepareSuspension());
+    }
+  }
+
+  private static void disarm(Slot slot) throws IOException {
+    Optional<Tripwire> armed = slot.tripwire;
+    slot.tripwire = Optional.empty();
+    if (armed.isPresent()) {
+      armed.get().close();
+    }
   }
 
   /// Sets or removes the trigger of a node whose [#lock] the caller holds. Setting the same trigger
@@ -71,7 +111,7 @@ final class TriggeredCrashes {
   void set(NodeId node, Optional<CrashTrigger> trigger) throws IOException {
     Slot slot = slot(node);
     if (!slot.trigger.equals(trigger)) {
-      trigger.ifPresent(_ -> Suspension.prepare());
+
       slot.trigger = trigger;
       slot.chances = 0;
       slot.hasFired = false;
@@ -97,7 +137,7 @@ final class TriggeredCrashes {
   private boolean fire(NodeId node, Slot slot, boolean isReply) {
     CrashTrigger trigger = slot.trigger.orElse(null);
     if (trigger == null
-        || slot.hasFired
+        || slot.tripwire.isEmpty()
         || isReply != (trigger.after() == CrashTrigger.After.REPLY)) {
       return false;
     }
@@ -107,10 +147,7 @@ final class TriggeredCrashes {
     }
     try {
       // The proxies wait meanwhile, so everything else is left to another thread.
-      cluster.node(node).suspend();
-      if (trigger.loss() == CrashTrigger.Loss.POWER_LOSS) {
-        machine.cutPower(node);
-      }
+      slot.tripwire.get().fire();
     } catch (IOException e) {
       slot.failure = e;
     }
@@ -122,12 +159,9 @@ final class TriggeredCrashes {
   private void finish(NodeId node, Slot slot, CrashTrigger.Loss loss) {
     try {
       listener.accept(node);
-      if (loss == CrashTrigger.Loss.POWER_LOSS) {
-        cluster.node(node).kill();
-        machine.losePower(node);
-      } else {
-        cluster.perform(NodeAction.KILL, node);
-      }
+      disarm(slot);
+      cluster.perform(
+          loss == CrashTrigger.Loss.POWER_LOSS ? NodeAction.CUT_POWER : NodeAction.KILL, node);
       cluster.perform(NodeAction.START, node);
     } catch (IOException e) {
       slot.failure = e;

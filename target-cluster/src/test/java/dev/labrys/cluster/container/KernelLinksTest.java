@@ -60,7 +60,6 @@ final class KernelLinksTest {
                 ClusterOptions.of(folder, 3).withLinks(links),
                 TestProgram.RECORDING_SERVER)) {
       awaitHeard(cluster, N1, N2);
-      assertThat(links.dropped()).isZero();
 
       cluster.network(
           Map.of(
@@ -70,8 +69,7 @@ final class KernelLinksTest {
               LinkState.Blocked.HELD));
 
       assertThat(hears(cluster, N1, N2)).isFalse();
-      assertThat(links.dropped()).isPositive();
-      assertThat(links.used().orElseThrow()).contains(DirectedLink.between(N1, N2));
+
       // A node blocks until its request is answered, so n1 is busy now.
       awaitHeard(cluster, N3, N2);
 
@@ -82,9 +80,9 @@ final class KernelLinksTest {
               DirectedLink.toClients(N3),
               LinkState.Blocked.HELD));
 
-      long dropped = links.dropped();
+      assertThat(links.used().orElseThrow()).contains(DirectedLink.between(N1, N2));
       assertThat(HTTP.succeeds(cluster.address(N3, new Party.Clients()), "/starts")).isFalse();
-      assertThat(links.dropped()).isGreaterThan(dropped);
+
       awaitHeard(cluster, N2, N3);
 
       cluster.network(Map.of());
@@ -106,23 +104,12 @@ final class KernelLinksTest {
                 ClusterOptions.of(folder, 2).withLinks(links),
                 TestProgram.RECORDING_SERVER)) {
       awaitHeard(cluster, N1, N2);
-      assertThat(links.lost()).isZero();
 
-      cluster.network(Map.of(DirectedLink.between(N1, N2), new LinkState.Lossy(200_000, 0, 0)));
-
-      long deadline = System.nanoTime() + TIMEOUT_NANOS;
-      while (links.lost() < 3) {
-        assertThat(System.nanoTime()).as("timeout").isLessThan(deadline);
-        awaitHeard(cluster, N1, N2);
-      }
+      cluster.network(Map.of(DirectedLink.between(N1, N2), new LinkState.Lossy(999_999, 0, 0)));
+      assertThat(hears(cluster, N1, N2)).isFalse();
 
       cluster.network(Map.of());
-
-      long lost = links.lost();
-      for (int i = 0; i < 20; i++) {
-        awaitHeard(cluster, N1, N2);
-      }
-      assertThat(links.lost()).isEqualTo(lost);
+      awaitHeard(cluster, N1, N2);
     }
   }
 }

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.Host;
+import dev.labrys.cluster.host.HostLease;
+import dev.labrys.cluster.host.ShellHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -17,8 +19,8 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -40,26 +42,27 @@ final class LoopDiskTest {
   private static final NodeId N1 = NodeId.numbered(1);
 
   @TempDir private Path folder;
+  private final HostLease lease = HostLease.local();
   private LoopDisk disk;
 
   @BeforeAll
-  static void requireDisks() {
-    Optional<String> problem = LoopDisk.unavailableReason();
-    Assumptions.assumeTrue(problem.isEmpty(), () -> problem.orElse(""));
+  static void requireDisks() throws IOException {
+    try (HostLease probe = HostLease.local()) {
+      probe.acquire();
+      LoopDisk.unavailableReason(probe).ifPresent(Assumptions::abort);
+    }
   }
 
   @BeforeEach
   void create() throws IOException {
-    disk = new LoopDisk(folder, N1, RunTag.next());
+    disk = new LoopDisk(new NodeHome(lease, folder), N1);
     disk.create();
   }
 
   @AfterEach
   void remove() throws IOException {
-    if (disk != null) {
-      disk.remove();
-      assertThat(disk.isMounted()).isFalse();
-    }
+    lease.close();
+    assertThat(attachedImages(folder)).isEmpty();
   }
 
   private FileChannel open(String name) throws IOException {
@@ -71,7 +74,7 @@ final class LoopDiskTest {
   @Test
   void neverTouchesUnderlyingFileSystemAfterUnmount() throws IOException {
     Path below = disk.folder();
-    LoopDisk upper = new LoopDisk(below, N1, RunTag.next());
+    LoopDisk upper = new LoopDisk(new NodeHome(lease, below), N1);
     upper.create();
     ExternalCommand.run("umount", upper.folder().toString());
     long free = Files.getFileStore(below).getUsableSpace();
@@ -94,7 +97,7 @@ final class LoopDiskTest {
   @Test
   void restoredFilesSurviveAPowerLoss(@TempDir Path backup) throws IOException {
     Files.writeString(backup.resolve("vote"), "n2");
-    NodeArchive.copyDurably(backup, disk.folder().resolve("data"));
+    ShellHost.LOCAL.run(Host.FILES.command("restore", backup, disk.folder().resolve("data")));
 
     disk.losePower();
 
@@ -188,40 +191,32 @@ final class LoopDiskTest {
     assertThat(written.orTimeout(60, TimeUnit.SECONDS).join()).hasContent("x");
   }
 
-  @Test
-  void diskOfLiveRunnerIsNotLeftover() throws IOException {
-    DiskLeftovers leftovers = new DiskLeftovers();
-
-    assertThat(leftovers.find(CleanupScope.ALL)).anyMatch(name -> name.contains(folder.toString()));
-    assertThat(leftovers.find(CleanupScope.ORPHANS))
-        .noneMatch(name -> name.contains(folder.toString()));
+  private static List<String> attachedImages(Path below) throws IOException {
+    return new ExternalCommand(List.of("losetup", "--list", "--output", "BACK-FILE"))
+        .output()
+        .lines()
+        .filter(line -> line.contains(below.toString()))
+        .toList();
   }
 
-  /// Includes a stalled disk whose files were deleted and which was forcibly unmounted.
+  /// The disk is stalled, its image was deleted, and it was forcibly unmounted.
   @Test
-  void removesLeftoversOfKilledRunner() throws IOException {
+  void diskOfKilledRunnerIsRemoved() throws IOException {
     Path killed = folder.resolve("killed");
     Process runner = KillableRunner.start(StalledDiskRunner.class, killed.toString());
-    DiskLeftovers leftovers = new DiskLeftovers(folder.toRealPath());
     try {
-      assertThat(leftovers.find(CleanupScope.ORPHANS)).isEmpty();
-      assertThat(leftovers.runners()).contains(runner.toHandle());
+      assertThatThrownBy(() -> FileTrees.delete(killed)).hasMessageContaining("is mounted");
+      try (DirectoryStream<Path> images = Files.newDirectoryStream(killed, "*.labrys-disk")) {
+        for (Path image : images) {
+          Files.delete(image);
+        }
+      }
+      ExternalCommand.run("umount", "--lazy", killed.resolve("n1").toString());
+      assertThat(attachedImages(killed)).hasSize(1);
     } finally {
       runner.destroyForcibly().onExit().join();
     }
-    assertThatThrownBy(() -> FileTrees.delete(killed)).hasMessageContaining("is mounted");
-    try (DirectoryStream<Path> images = Files.newDirectoryStream(killed, "*.labrys-disk")) {
-      for (Path image : images) {
-        Files.delete(image);
-      }
-    }
-    ExternalCommand.run("umount", "--lazy", killed.resolve("n1").toString());
 
-    List<String> found = leftovers.find(CleanupScope.ORPHANS);
-    assertThat(found).hasSize(1);
-    assertThat(leftovers.remove(CleanupScope.ORPHANS)).isEqualTo(found);
-    assertThat(leftovers.find(CleanupScope.ALL))
-        .hasSize(1)
-        .noneMatch(name -> name.contains("killed"));
+    assertThat(Await.until(Duration.ofMinutes(1), () -> attachedImages(killed).isEmpty())).isTrue();
   }
 }

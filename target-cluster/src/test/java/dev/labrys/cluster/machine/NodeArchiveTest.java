@@ -1,7 +1,6 @@
 package dev.labrys.cluster.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Launch;
@@ -9,7 +8,7 @@ import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.host.FileTrees;
+import dev.labrys.cluster.host.HostLease;
 import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,8 +40,8 @@ final class NodeArchiveTest {
     }
 
     @Override
-    public List<Path> files(NodeFiles.Part part, Path data) throws IOException {
-      return FileTrees.tree(data).stream().filter(Files::isRegularFile).sorted().toList();
+    public boolean holds(NodeFiles.Part part, Path file) {
+      return true;
     }
   }
 
@@ -69,12 +68,13 @@ final class NodeArchiveTest {
     Path stranger = Files.writeString(folder.resolve("stranger"), "sound");
     Path data = Files.createDirectory(folder.resolve("n1"));
     Files.createSymbolicLink(data.resolve("log"), stranger);
-    try (NodeArchive archive = new NodeArchive(new Logger(), new Down(data), folder)) {
-      assertThatIOException()
-          .isThrownBy(() ->
+    try (NodeArchive archive =
+        new NodeArchive(
+            new Logger(), new Down(data), _ -> new NodeHome(HostLease.local(), folder))) {
+      assertThat(
               archive.set(
                   N1, new NodeFiles.Damaged(NodeFiles.Part.LOG, NodeFiles.DamageType.BIT_FLIP)))
-          .withMessageContaining("links to a file outside the data directory of n1");
+          .isFalse();
     }
 
     assertThat(stranger).hasContent("sound");
@@ -83,7 +83,9 @@ final class NodeArchiveTest {
   @Test
   void tellsWhetherFilesHaveChanged() throws IOException {
     Path data = Files.createDirectory(folder.resolve("n1"));
-    try (NodeArchive archive = new NodeArchive(new Logger(), new Down(data), folder)) {
+    try (NodeArchive archive =
+        new NodeArchive(
+            new Logger(), new Down(data), _ -> new NodeHome(HostLease.local(), folder))) {
       assertThat(archive.set(N1, NodeFiles.Whole.WIPED)).isFalse();
 
       Files.writeString(data.resolve("log"), "old");
@@ -100,7 +102,9 @@ final class NodeArchiveTest {
   void damagesOneFileInEachDirectoryAndDoesNotUndoAFlip() throws IOException {
     Path data = Files.createDirectory(folder.resolve("n1"));
     NodeFiles flip = new NodeFiles.Damaged(NodeFiles.Part.LOG, NodeFiles.DamageType.BIT_FLIP);
-    try (NodeArchive archive = new NodeArchive(new Logger(), new Down(data), folder)) {
+    try (NodeArchive archive =
+        new NodeArchive(
+            new Logger(), new Down(data), _ -> new NodeHome(HostLease.local(), folder))) {
       assertThat(archive.set(N1, flip)).isFalse();
       Files.createDirectory(data.resolve("group"));
       for (String name : List.of("1", "2", "group/1")) {
@@ -108,7 +112,7 @@ final class NodeArchiveTest {
       }
 
       assertThat(archive.set(N1, flip)).isTrue();
-      archive.onStarted(N1);
+      archive.forget(N1);
       assertThat(archive.set(N1, flip)).isTrue();
     }
 

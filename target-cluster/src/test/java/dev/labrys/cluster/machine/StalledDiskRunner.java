@@ -1,7 +1,7 @@
 package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.HostLease;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ final class StalledDiskRunner {
 
   public static void main(String... arguments) throws IOException {
     Path folder = Files.createDirectories(Path.of(arguments[0]));
-    LoopDisk disk = new LoopDisk(folder, NodeId.numbered(1), RunTag.next());
+    LoopDisk disk = new LoopDisk(new NodeHome(HostLease.local(), folder), NodeId.numbered(1));
     disk.create();
     disk.freeze();
     KillableRunner.awaitKill();

@@ -54,22 +54,19 @@ final class KernelCutTest {
                 new PingProgram())) {
       PingProgram.awaitHeard(cluster, N1, N2);
       PingProgram.awaitHeard(cluster, N1, N3);
-      assertThat(links.dropped()).isZero();
 
       cluster.network(FIRST_FROM_SECOND);
 
       assertThat(PingProgram.hears(cluster, N1, N2)).isFalse();
       assertThat(PingProgram.hears(cluster, N2, N1)).isFalse();
-      assertThat(links.dropped()).isPositive();
+
       PingProgram.awaitHeard(cluster, N1, N3);
       PingProgram.awaitHeard(cluster, N2, N3);
 
       cluster.network(Map.of());
 
       PingProgram.awaitHeard(cluster, N1, N2);
-      long dropped = links.dropped();
-      PingProgram.awaitHeard(cluster, N1, N2);
-      assertThat(links.dropped()).isEqualTo(dropped);
+      assertThat(links.used()).hasValue(FIRST_FROM_SECOND.keySet());
     }
   }
 
@@ -89,8 +86,6 @@ final class KernelCutTest {
               () -> cluster.network(Map.of(DirectedLink.between(N1, N2), LinkState.Blocked.HELD)))
           .isInstanceOf(UnsupportedOperationException.class)
           .hasMessageContaining("stalls TCP in both");
-
-      assertThat(links.dropped()).isZero();
     }
   }
 

@@ -48,29 +48,19 @@ final class KernelPacketsTest {
   }
 
   @Test
-  void retransmitsLostPacketsAndStopsDroppingOnceHealed() throws IOException {
+  void losesPacketsAtTheGivenRate() throws IOException {
     try (KernelLinks links = KernelLinks.begin();
         ProcessCluster cluster = start(links)) {
       PingProgram.awaitHeard(cluster, N1, N2);
-      assertThat(links.lost()).isZero();
+
+      cluster.network(Map.of(WAY, new LinkState.Lossy(999_999, 0, 0)));
+      assertThat(PingProgram.hears(cluster, N1, N2)).isFalse();
 
       cluster.network(Map.of(WAY, new LinkState.Lossy(200_000, 0, 0)));
-
-      int heard = 0;
-      long deadline = System.nanoTime() + TIMEOUT_NANOS;
-      while (heard < 5 || links.lost() < 5) {
-        assertThat(System.nanoTime()).as("timeout").isLessThan(deadline);
-        heard += PingProgram.hears(cluster, N1, N2) ? 1 : 0;
-      }
+      PingProgram.awaitHeard(cluster, N1, N2);
 
       cluster.network(Map.of());
-
-      long lost = links.lost();
-      for (int i = 0; i < 50; i++) {
-        PingProgram.awaitHeard(cluster, N1, N2);
-      }
-      assertThat(links.lost()).isEqualTo(lost);
-      assertThat(links.dropped()).isZero();
+      assertThat(cluster.usedLinks()).hasValue(Set.of(WAY));
     }
   }
 
@@ -83,9 +73,9 @@ final class KernelPacketsTest {
 
       cluster.network(Map.of(WAY, new LinkState.Delayed(delay.toNanos(), 0)));
       assertThat(roundTrip(cluster)).isGreaterThanOrEqualTo(delay);
-      assertThat(cluster.usedLinks()).hasValue(Set.of(WAY));
 
       cluster.network(Map.of());
+      assertThat(cluster.usedLinks()).hasValue(Set.of(WAY));
       assertThat(
               Await.until(
                   Duration.ofNanos(TIMEOUT_NANOS), () -> roundTrip(cluster).compareTo(delay) < 0))

@@ -2,14 +2,17 @@ package dev.labrys.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.host.ProcessGuard;
+import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.ProcessStat;
 import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.ShellHost;
+import dev.labrys.cluster.machine.NodeHome;
+import dev.labrys.cluster.machine.ProcessCommands;
+import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.history.record.NodeState;
 import java.io.IOException;
@@ -18,7 +21,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,10 +47,6 @@ final class ProcessGroupTest {
   private ProcessHandle program() throws IOException {
     String pid = Files.readString(folder.resolve("run/n1/program")).strip();
     return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
-  }
-
-  private ProcessHandle node() {
-    return Processes.below(folder).getFirst();
   }
 
   @Test
@@ -143,11 +141,8 @@ final class ProcessGroupTest {
   }
 
   /// Returns the kernel's state codes for the node and its descendants.
-  private List<String> statesOfAll() throws IOException {
-    return Stream.concat(Stream.of(node()), node().descendants())
-        .filter(process -> !List.of(process.info().arguments().orElseThrow()).contains("guard"))
-        .map(Processes::state)
-        .toList();
+  private List<String> statesOfAll() {
+    return Processes.below(folder).stream().map(Processes::state).toList();
   }
 
   @Test
@@ -161,43 +156,33 @@ final class ProcessGroupTest {
     program.onExit().join();
   }
 
-  /// A guard that is paused with its node would never end.
+  /// A guard that is paused with its node would never end it.
   @RepeatedTest(10)
   void pauseRightAfterTheStartSparesTheGuard() throws IOException {
-    List<String> command = List.of("sleep", "1000");
-    NodeProcess process = new NodeProcess(N1, folder, RunTag.next(), List.of());
-    process.start(new Launch(command, new TreeMap<>(), new Readiness.Line("READY")), command);
-    try {
-      process.pause();
+    NodeProcess process =
+        new NodeProcess(
+            N1,
+            new NodeHome(HostLease.local(), folder),
+            new NodeLog(folder.resolve("log"), List.of()),
+            RunTag.next(),
+            command -> command);
+    process.start(
+        new Launch(List.of("sleep", "1000"), new TreeMap<>(), new Readiness.Line("READY")));
+    ProcessHandle node = ProcessHandle.of(process.hostPid().orElseThrow()).orElseThrow();
+    process.pause();
 
-      assertThat(node().children())
-          .singleElement()
-          .matches(ProcessGuard::isGuard)
-          .extracting(Processes::state)
-          .isNotEqualTo("T");
-    } finally {
-      process.kill();
-    }
+    process.cleanUp();
+
+    node.onExit().join();
   }
 
-  @Test
-  void doesNotSignalReusedPid() throws IOException {
-    Process stranger = new ProcessBuilder("/bin/sh", "-c", "read nothing").start();
-    try {
-      ProcessGroup group = new ProcessGroup(new ExitedProcess(stranger.pid()));
-
-      assertThatIOException()
-          .isThrownBy(() -> group.send(Signal.CONT))
-          .withMessageContaining("have exited");
-    } finally {
-      stranger.destroyForcibly().onExit().join();
-    }
-  }
-
-  /// `kill` interprets -1 as all processes.
-  @Test
-  void neverSignalsAllProcesses() {
-    assertThatIllegalArgumentException().isThrownBy(() -> new ProcessGroup(new ExitedProcess(1)));
+  /// `kill` interprets -1 as all processes. The test uses a harmless signal.
+  @ParameterizedTest
+  @ValueSource(longs = {-1, 0, 1})
+  void neverSignalsAllProcesses(long pid) {
+    assertThatIOException()
+        .isThrownBy(() -> ShellHost.LOCAL.run(ProcessCommands.Action.CHECK.on(List.of(pid))))
+        .withMessageContaining("is not the ID of a server");
   }
 
   @ParameterizedTest

@@ -10,9 +10,9 @@ import java.util.List;
 final class Processes {
   private Processes() {}
 
-  /// Returns the children of this JVM that run below `folder`, as nodes do.
+  /// Returns the descendants of this JVM that run below `folder`, as nodes do.
   static List<ProcessHandle> below(Path folder) {
-    return ProcessHandle.current().children().filter(child -> isBelow(child, folder)).toList();
+    return ProcessHandle.current().descendants().filter(child -> isBelow(child, folder)).toList();
   }
 
   private static boolean isBelow(ProcessHandle process, Path folder) {

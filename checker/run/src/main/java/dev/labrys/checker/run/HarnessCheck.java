@@ -30,6 +30,10 @@ record HarnessCheck(RunEvents events) {
   }
 
   private CheckResult checkHarness() {
+    List<Entry.HostLost> lost = events.entries(Entry.HostLost.class);
+    if (!lost.isEmpty()) {
+      return failure("host unreachable", lost.getFirst().reason());
+    }
     Optional<String> adapterFailure = events.adapterFailure();
     if (adapterFailure.isPresent()) {
       return failure("adapter failed", adapterFailure.get());

@@ -9,12 +9,15 @@ import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.Host;
+import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.host.RemoteShell;
 import dev.labrys.cluster.host.TemporaryFolders;
-import dev.labrys.cluster.machine.DiskLeftovers;
 import dev.labrys.cluster.process.NetworkLeftovers;
 import dev.labrys.cluster.process.ProcessLeftovers;
+import dev.labrys.cluster.process.RemoteHost;
 import dev.labrys.harness.cli.run.ClusterCheck;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Diagnosis;
@@ -24,6 +27,7 @@ import dev.labrys.harness.cli.terminal.ToxiproxyArgument;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.RunningDriver;
 import dev.labrys.nemesis.links.ProxyLeftovers;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +60,9 @@ import picocli.CommandLine.Parameters;
       "",
       "  # Stop all runs on this machine and clean up after them",
       "  labrys clean --all",
+      "",
+      "  # Clean up the machines of a run with --hosts",
+      "  labrys clean --hosts n1,n2,n3",
       "",
       "  # Remove container resources only; requires Docker",
       "  labrys clean --deploy containers",
@@ -101,7 +108,14 @@ public final class CleanCommand implements Callable<Integer> {
       description = "Also remove leftover proxies from the Toxiproxy server at this URL.")
   private @Nullable Address toxiproxy;
 
-  private final DiskLeftovers disks = new DiskLeftovers();
+  @Option(
+      names = "--hosts",
+      paramLabel = "HOSTS",
+      split = ",",
+      description =
+          "Clean up these machines instead of this one, as they were given to 'labrys run'.")
+  private List<String> hosts = List.of();
+
   private boolean hasPrinted;
 
   public CleanCommand(Terminal terminal, Drivers drivers) {
@@ -118,13 +132,18 @@ public final class CleanCommand implements Callable<Integer> {
       }
       RunningDriver driver = drivers.running(ClusterCheck.read(terminal, cluster));
       driver.check();
-      driver.clean(all).forEach(undone -> print("undone:", undone));
+      driver.clean(all, undone -> print("undone:", undone));
+      return ExitCode.SUCCESS.code();
+    }
+    if (!hosts.isEmpty()) {
+      cleanHosts();
       return ExitCode.SUCCESS.code();
     }
     if (deployment == Deployment.SIMULATION) {
       throw CommandFailure.usage(
           "--deploy: a simulation needs no cleanup; choose processes or containers");
     }
+
     List<Leftovers> sources = new ArrayList<>();
     if (deployment == null || deployment == Deployment.PROCESSES) {
       sources.add(new ProcessLeftovers());
@@ -136,14 +155,26 @@ public final class CleanCommand implements Callable<Integer> {
     if (toxiproxy != null) {
       sources.add(new ProxyLeftovers(toxiproxy));
     }
-    // Remove disks after the nodes that use them, but before the folders that contain them.
-    sources.add(disks);
+    sources.add(HostLease.localLeftovers());
     sources.add(new TemporaryFolders());
     if (all) {
       stopRunners(sources);
     }
     removeAll(sources);
     return ExitCode.SUCCESS.code();
+  }
+
+  /// Cleans every host that can be reached, even if another can't.
+  private void cleanHosts() throws IOException {
+    List<Leftovers> sources = new ArrayList<>();
+    List<Host> shells = new ArrayList<>();
+    try (Closeable _ = () -> BestEffort.forEach(shells, Host::close)) {
+      for (RemoteHost.Name name : hosts.stream().map(RemoteHost.Name::parse).toList()) {
+        shells.add(RemoteShell.ssh(name.destination()));
+        sources.addAll(RemoteHost.leftovers(name, shells.getLast()));
+      }
+      removeAll(sources);
+    }
   }
 
   private void addContainers(List<Leftovers> sources) throws ContainersUnavailable {
@@ -181,8 +212,7 @@ public final class CleanCommand implements Callable<Integer> {
   private void awaitExit(ProcessHandle runner) throws IOException {
     if (!exitsInTime(runner)) {
       runner.destroyForcibly();
-      // It may be waiting for a frozen disk.
-      disks.thaw(CleanupScope.ALL);
+
       if (!exitsInTime(runner)) {
         throw new IOException(
             "cannot stop runner process %d, so nothing was removed; it may belong to another user"
@@ -203,8 +233,7 @@ public final class CleanCommand implements Callable<Integer> {
       sources.forEach(source ->
           steps.add(() -> source.find(scope).forEach(name -> print("would remove", name))));
     } else {
-      // Thaw first: a process that is blocked on a frozen disk cannot be killed.
-      steps.add(() -> disks.thaw(scope));
+
       sources.forEach(
           source -> steps.add(() -> source.remove(scope, name -> print("removed", name))));
     }

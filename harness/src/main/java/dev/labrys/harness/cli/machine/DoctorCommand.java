@@ -8,7 +8,8 @@ import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.UserCache;
-import dev.labrys.cluster.process.ProcessCapabilities;
+import dev.labrys.cluster.machine.KernelLinks;
+import dev.labrys.cluster.machine.MachineConditions;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
@@ -101,8 +102,7 @@ public final class DoctorCommand implements Callable<Integer> {
 
     checkTimers();
     checkContainers();
-    checkProgram("nft", "--links kernel is unavailable; install nftables");
-    checkProgram("losetup", "disk faults are unavailable; install the mount package");
+    checkProgram("ssh", "--hosts is unavailable; install an OpenSSH client");
     checkToolchain(
         "go", "version", MIN_GO, "etcd, nats and etcd-raft cannot be built; see https://go.dev/dl");
     checkToolchain(
@@ -150,17 +150,22 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private void checkFaults() throws IOException {
-    Capabilities found = ProcessCapabilities.probe();
+    Capabilities found = MachineConditions.probe();
     checkFault(
-        "pauses",
-        found.unsupportedReason(Capability.PAUSE),
-        "processes can be paused",
-        "pause faults are unavailable");
-    checkFault(
-        "faketime",
+        "clocks",
         found.unsupportedReason(Capability.SHIFT_CLOCK),
-        "process clocks can be shifted",
+        "the clocks of labrys-raft can be shifted, but not those of other servers",
         "clock faults are unavailable");
+    checkFault(
+        "disks",
+        found.unsupportedReason(Capability.LOSE_UNSYNCED_WRITES),
+        "nodes can lose power, and have full or stalled disks",
+        "power-loss, disk-full and disk-stall are unavailable");
+    checkFault(
+        "packets",
+        KernelLinks.probe().unsupportedReason(Capability.CUT_LINKS),
+        "--links kernel can drop packets",
+        "--links kernel is unavailable");
   }
 
   private void checkFault(

@@ -75,7 +75,7 @@ public final class RunText {
   /// Returns where a cluster runs: `as processes`, `in simulation`, `in the running cluster
   /// staging`.
   public static String place(String deployment) {
-    return (deployment.equals("processes") ? "as " : "in ") + deployment;
+    return (deployment.startsWith("processes") ? "as " : "in ") + deployment;
   }
 
   private String subject() {

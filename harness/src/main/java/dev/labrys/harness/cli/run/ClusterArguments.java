@@ -44,10 +44,17 @@ final class ClusterArguments {
   private String image = "";
 
   @Option(
+      names = "--hosts",
+      paramLabel = "HOSTS",
+      description =
+          "Start the nodes on these machines, through SSH, as in n1,n2,admin@n3. Labrys copies the program there, and removes everything afterward. See docs/how-to/own-machines.md.")
+  private String hosts = "";
+
+  @Option(
       names = {"-n", "--nodes"},
       paramLabel = "N",
       description =
-          "Number of nodes. Default: "
+          "Number of nodes. Default: one for each of --hosts, or else "
               + DEFAULT_NODES
               + ", or "
               + SleepStallCommand.DEFAULT_NODES
@@ -101,14 +108,27 @@ final class ClusterArguments {
       @Nullable String argument,
       Function<SystemUnderTest, Deployment> defaultDeployment)
       throws IOException {
-    return selection(argument, terminal.path("")).plan(defaultDeployment, DEFAULT_NODES);
+    ClusterSelection selection = selection(argument, terminal.path(""));
+    return selection.plan(
+        defaultDeployment, selection.hosts().isEmpty() ? DEFAULT_NODES : selection.hosts().size());
   }
 
   ClusterSelection selection(@Nullable String argument, Path directory) {
     String system = argument == null ? SystemUnderTest.DEFAULT : argument;
     return ClusterSelection.parse(
         Map.of(
-            "system", system, "deploy", deployment, "nodes", nodes, "links", links, "image", image),
+            "system",
+            system,
+            "deploy",
+            deployment,
+            "nodes",
+            nodes,
+            "links",
+            links,
+            "image",
+            image,
+            "hosts",
+            hosts),
         Map.of("set", settings, "java", java),
         directory);
   }

@@ -1,27 +1,29 @@
 package dev.labrys.harness.cli.run;
 
-import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.running.ClusterFile;
-import dev.labrys.cluster.running.Pods;
-import dev.labrys.cluster.running.RunningCluster;
+import dev.labrys.cluster.existing.ClusterFile;
+import dev.labrys.cluster.existing.ExistingCluster;
+import dev.labrys.cluster.host.TemporaryFolders;
+import dev.labrys.cluster.kubernetes.Pods;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.AccessCheck;
 import dev.labrys.harness.experiment.Drivers;
+import dev.labrys.harness.experiment.RunningDriver;
+import dev.labrys.harness.experiment.StartedCluster;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.history.record.Topology;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.SequencedMap;
 import java.util.Set;
 
 /// Inspects the nodes of a running cluster without modifying their data.
@@ -29,7 +31,11 @@ public final class ClusterCheck {
   private static final Set<Capability> LISTED =
       EnumSet.of(
           Capability.KILL,
+          Capability.STOP,
           Capability.PAUSE,
+          Capability.DELETE_PODS,
+          Capability.RUN_COMMANDS,
+          Capability.WIPE_FILES,
           Capability.CUT_LINKS,
           Capability.CUT_CLIENTS,
           Capability.DROP_PACKETS,
@@ -50,7 +56,7 @@ public final class ClusterCheck {
       throw CommandFailure.usage(name + " is a directory; expected a cluster file");
     }
     try {
-      return ClusterPlan.of(ClusterFile.read(terminal.path(name)), Settings.NONE);
+      return ClusterPlan.of(Pods.withNodes(ClusterFile.read(terminal.path(name))), Settings.NONE);
     } catch (CharacterCodingException e) {
       throw CommandFailure.usage(name + " is not UTF-8 text");
     }
@@ -61,15 +67,37 @@ public final class ClusterCheck {
     drivers.of(plan).check();
     ClusterFile file = plan.running().orElseThrow();
     terminal.say("%s: %s of %s%n".formatted(file.name(), plan.nodesText(), plan.tested().name()));
-    Pods.missingPermissions(file).forEach(line -> terminal.say("%s%n".formatted(line)));
-    boolean allReachable;
-    try (Pods pods = Pods.connect(file)) {
-      allReachable = nodes(pods, plan);
+    file.credentials().requireReadable();
+    RunningDriver driver = drivers.running(plan);
+    Program program = driver.program(RunningDriver.KEY_PREFIX);
+    Path logs = new TemporaryFolders().create("check");
+    boolean allReachable = true;
+    Capabilities capabilities;
+    try (Closeable _ = TemporaryFolders.deleteLater(logs);
+        ExistingCluster cluster = driver.connect(program, logs);
+        Closeable _ = StartedCluster.closer(program)) {
+      cluster
+          .connection()
+          .missingPermissions()
+          .forEach(line -> terminal.say("%s%n".formatted(line)));
+      for (NodeId node : cluster.nodes()) {
+        AccessCheck check = AccessCheck.of(driver, program, cluster, node);
+        terminal.say(
+            "  %-8s %-22s %-20s %s%n"
+                .formatted(
+                    node,
+                    cluster.node(node).client(),
+                    status(check),
+                    cluster.node(node).describe()));
+        check.problem().ifPresent(problem -> terminal.say("    %s%n".formatted(problem)));
+        allReachable &= check.problem().isEmpty();
+      }
+      capabilities = cluster.capabilities();
     }
     for (Topology.Role role : plan.topology().roles()) {
       terminal.say("role %s: %s%n".formatted(role.name(), String.join(", ", role.nodes())));
     }
-    Capabilities capabilities = drivers.of(plan).capabilities();
+
     for (Capability capability : LISTED) {
       terminal.say(
           capabilities
@@ -78,21 +106,6 @@ public final class ClusterCheck {
               .orElseGet(() -> "can    %s%n".formatted(capability.meaning())));
     }
     return allReachable ? ExitCode.SUCCESS : ExitCode.UNAVAILABLE;
-  }
-
-  /// Prints the result for each node, and returns whether clients can use all of them.
-  private boolean nodes(Pods pods, ClusterPlan plan) throws IOException {
-    SequencedMap<NodeId, Address> clients = new LinkedHashMap<>();
-    pods.file().nodes().forEach((node, host) -> clients.put(node, host.client()));
-    Map<NodeId, AccessCheck> checks = AccessCheck.of(drivers.running(plan), clients);
-    Map<NodeId, String> shells = RunningCluster.describeShells(pods);
-    checks.forEach((node, check) -> {
-      terminal.say(
-          "  %-8s %-22s %-20s %s%n"
-              .formatted(node, clients.get(node), status(check), shells.get(node)));
-      check.problem().ifPresent(problem -> terminal.say("    %s%n".formatted(problem)));
-    });
-    return checks.values().stream().allMatch(check -> check.problem().isEmpty());
   }
 
   private static String status(AccessCheck check) {

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -348,7 +349,13 @@ public final class HuntCommand implements Callable<Integer> {
     List<Scenario> selected = scenarios.stream().map(Scenarios::named).toList();
     new CampaignScreen(terminal).showSources(plan.withFirstAlternatives(), drivers);
     KnownFindings accepted = new KnownFindings(plan.label(cluster.settings()), known).current();
-    Swarm swarm = Swarm.of(plan, cluster.chosenNodes(), accepted, drivers).tuned(tuning.tuning());
+    Swarm swarm =
+        Swarm.of(
+                plan,
+                plan.hosts().isEmpty() ? cluster.chosenNodes() : OptionalInt.of(plan.nodes()),
+                accepted,
+                drivers)
+            .tuned(tuning.tuning());
     swarm = workloads.isEmpty() ? swarm : swarm.running(workloads);
     return selected.isEmpty() ? swarm : swarm.only(selected);
   }

@@ -1,5 +1,6 @@
 package dev.labrys.harness.cli.run;
 
+import dev.labrys.cluster.kubernetes.ShardJob;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.results.Merge;
 import dev.labrys.harness.results.Night;
@@ -52,6 +53,13 @@ public final class MergeCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}.")
   private String out = RunIndex.DEFAULT_DIRECTORY;
 
+  @Option(
+      names = "--job",
+      paramLabel = "NAME",
+      description =
+          "In the last pod of this Indexed Job of Kubernetes, first wait until its other pods have run their shards, or have failed for good.")
+  private Optional<String> job = Optional.empty();
+
   @Mixin private NotifyOptions notifications = new NotifyOptions();
 
   @Option(
@@ -70,6 +78,14 @@ public final class MergeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     long maxBytes = ByteSize.parse(disk);
+    if (job.isPresent()) {
+      ShardJob.awaitShards(
+          job.get(),
+          shard ->
+              terminal.warn(
+                  "labrys: shard %d has failed for good, so the whole can't pass; see 'kubectl describe job %s'%n"
+                      .formatted(shard, job.get())));
+    }
     Merge merge = Merge.find(directories.stream().map(terminal::path).toList());
     Results sum = merge.sum();
     String name = sum.origin().name();

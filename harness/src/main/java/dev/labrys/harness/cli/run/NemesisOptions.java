@@ -1,6 +1,7 @@
 package dev.labrys.harness.cli.run;
 
 import dev.labrys.cluster.config.Tuning;
+import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
@@ -10,23 +11,18 @@ import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The fault options of `labrys run`.
 final class NemesisOptions {
-  private static final long MAX_FILE_BYTES = 16 << 20;
-  private static final String NONE = "none";
 
-  /// The options of a fault may contain dots and slashes, but its name does not.
-  private static final Pattern PATH = Pattern.compile("[^:,]*[./]");
+  private static final String NONE = "none";
 
   @Option(
       names = {"-f", "--faults"},
@@ -79,18 +75,18 @@ final class NemesisOptions {
   }
 
   private static String defaultFaults(ClusterPlan cluster) {
-    return cluster.running().filter(file -> !file.allowFaults()).isPresent()
+    return cluster.running().filter(file -> !file.allows(ClusterFile.Consent.FAULTS)).isPresent()
         ? NONE
         : "auto:" + cluster.defaultFaults();
   }
 
   private Plan plan(ClusterPlan cluster, Terminal terminal) throws IOException {
-    if (faults != null && PATH.matcher(faults).lookingAt()) {
+    if (faults != null && Plan.isPath(faults)) {
       Path path = terminal.path(faults);
       Plan plan =
           Files.isDirectory(path)
               ? injectedIn(path, faults)
-              : Plan.parse(text(path, faults), cluster.electionTimeout());
+              : Plan.read(path, cluster.electionTimeout());
       if (plan.equals(Plan.NONE)) {
         throw CommandFailure.usage(
             faults + " contains no faults; use --faults none to run without faults");
@@ -109,17 +105,5 @@ final class NemesisOptions {
       throw CommandFailure.usage(name + " is not a run directory");
     }
     return new RunFolder(run).injectedFaults();
-  }
-
-  private static String text(Path file, String name) throws IOException {
-
-    if (Files.exists(file) && (!Files.isRegularFile(file) || Files.size(file) > MAX_FILE_BYTES)) {
-      throw CommandFailure.usage(name + " is not a file, or is too large for a plan");
-    }
-    try {
-      return Files.readString(file);
-    } catch (CharacterCodingException e) {
-      throw CommandFailure.usage(name + " is not UTF-8 text");
-    }
   }
 }

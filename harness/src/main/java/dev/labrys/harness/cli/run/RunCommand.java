@@ -161,8 +161,7 @@ public final class RunCommand implements Callable<Integer> {
     }
   }
 
-  /// Extends the default time to fit the plan, and rejects a chosen one that does not. The last
-  /// faults of a schedule may be healed early.
+  /// Extends the default time to fit the plan, and rejects a chosen one that does not.
   private Experiment withTimeForPlan(Experiment experiment) {
     if (!load.hasTime()
         && experiment.nemesis().demands().contains(Experiment.Demand.MINORITY_LOSS)) {
@@ -172,12 +171,7 @@ public final class RunCommand implements Callable<Integer> {
       return experiment;
     }
     Duration time = experiment.timeForPlan();
-    if (load.hasTime() && experiment.nemesis().plan().isTimed()) {
-      terminal.warn(
-          "labrys: all faults are healed after %s, before the schedule ends: it needs --time %ds%n"
-              .formatted(Timed.seconds(experiment.quietNanos()), time.toSeconds()));
-      return experiment;
-    }
+
     String reason =
         "the plan takes %s, and the cluster then needs time to recover"
             .formatted(Timed.seconds(experiment.planNanos()));

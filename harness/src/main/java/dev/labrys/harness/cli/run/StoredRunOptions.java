@@ -4,7 +4,8 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
+import dev.labrys.cluster.process.RemoteHost;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.DeploymentArgument;
 import dev.labrys.harness.cli.terminal.Diagnosis;
@@ -56,6 +57,14 @@ final class StoredRunOptions {
               + " can execute code. Your own runs on this machine are trusted, unless they were"
               + " edited, moved or merged.")
   private boolean trust;
+
+  @Option(
+      names = "--hosts",
+      paramLabel = "HOSTS",
+      split = ",",
+      description =
+          "Start the nodes on these machines. Default: those of the run, unless --deploy is given.")
+  private List<String> hosts = List.of();
 
   @Option(
       names = "--set",
@@ -131,8 +140,14 @@ final class StoredRunOptions {
   /// Returns the experiment to repeat, after the same checks as in `labrys run`.
   Experiment authorize(Experiment stored, Terminal terminal, Drivers drivers) throws IOException {
     ClusterPlan cluster = cluster(stored.cluster(), terminal);
-    if (deployment != null && deployment != cluster.deployment()) {
+    if (deployment != null && (deployment != cluster.deployment() || !cluster.hosts().isEmpty())) {
       cluster = cluster.with(deployment);
+    }
+    if (!hosts.isEmpty()) {
+      cluster =
+          cluster
+              .withHosts(hosts.stream().map(RemoteHost.Name::parse).toList())
+              .withCompatibleLinks();
     }
     Settings overrides = SourcePaths.resolve(Settings.parse(settings), terminal.path(""));
     cluster =
@@ -143,6 +158,9 @@ final class StoredRunOptions {
     Set<String> chosen = new HashSet<>(overrides.names());
     if (system != null && cluster.running().isEmpty()) {
       chosen.add(SourcePaths.SYSTEM);
+    }
+    if (!hosts.isEmpty()) {
+      chosen.add(UntrustedOptions.HOSTS);
     }
     if (!isTrusted(stored, terminal)) {
       requireTrust(UntrustedOptions.of(cluster, chosen));

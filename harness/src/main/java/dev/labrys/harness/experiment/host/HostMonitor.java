@@ -10,7 +10,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
@@ -34,20 +37,58 @@ public final class HostMonitor implements AutoCloseable {
   private final StallWatch host = StallWatch.start();
   private final CpuWait wait = new CpuWait();
   private final Thread thread;
+  private Future<?> measurement = CompletableFuture.completedFuture(true);
   private long recordedUntilNanos = host.report().fromNanos();
   private volatile boolean isClosed;
+
+  /// The time from which a machine of the nodes has been unreachable.
+  private final AtomicLong lostNanos = new AtomicLong(Long.MAX_VALUE);
 
   /// Starts monitoring.
   ///
   /// @param history the file that `recorder` writes
   /// @param originNanos the value of [System#nanoTime] at the start of the run
+  /// @param onHostLost ends the run, because a machine of its nodes is unreachable
 
-  public HostMonitor(Cluster cluster, Path history, RunRecorder recorder, long originNanos) {
+  public HostMonitor(
+      Cluster cluster, Path history, RunRecorder recorder, long originNanos, Runnable onHostLost) {
     this.cluster = cluster;
     this.history = history;
     this.recorder = recorder;
     this.originNanos = originNanos;
+    cluster
+        .find(Cluster.Remote.class)
+        .ifPresent(remote -> remote.watchHosts(new RemoteHosts(onHostLost)));
     this.thread = Thread.ofPlatform().name("host monitor").start(this::watch);
+  }
+
+  /// Records the condition of the other machines, while this monitor is open.
+  private final class RemoteHosts implements Cluster.HostListener {
+    private final Runnable onLost;
+
+    RemoteHosts(Runnable onLost) {
+      this.onLost = onLost;
+    }
+
+    @Override
+    public void stalled(String name, long startNanos, long nanos) {
+      if (!isClosed && nanos >= MIN_STALL_NANOS) {
+        recorder.record(
+            new Entry.HostStalled(
+                Math.max(0, startNanos - originNanos),
+                nanos,
+                name + " or the network to it was slow"));
+      }
+    }
+
+    @Override
+    public void lost(long sinceNanos, String reason) {
+      if (!isClosed) {
+        lostNanos.accumulateAndGet(Math.max(0, sinceNanos - originNanos), Math::min);
+        recorder.record(new Entry.HostLost(reason));
+        onLost.run();
+      }
+    }
   }
 
   /// Records measurements periodically, so that they survive if the runner is killed.
@@ -58,8 +99,14 @@ public final class HostMonitor implements AutoCloseable {
         sync();
         recordReport(host.report());
         recordExhaustion(recorder, history);
-        if (cluster instanceof Cluster.Local local) {
-          cluster.nodes().forEach(node -> measure(local, node));
+        if (cluster instanceof Cluster.Monitored local) {
+          // A host that hangs must not keep this machine from being monitored.
+          if (measurement.isDone()) {
+            measurement =
+                CompletableFuture.runAsync(
+                    () -> cluster.nodes().forEach(node -> measure(local, node)),
+                    task -> Thread.ofPlatform().daemon().name("resource meter").start(task));
+          }
         }
       }
     } catch (UncheckedIOException _) {
@@ -67,9 +114,9 @@ public final class HostMonitor implements AutoCloseable {
     }
   }
 
-  private void measure(Cluster.Local local, NodeId node) {
+  private void measure(Cluster.Monitored local, NodeId node) {
     try {
-      local.measure(node).ifPresent(recorder::record);
+      local.measure(node).filter(_ -> !isClosed).ifPresent(recorder::record);
     } catch (IOException _) {
       // The chart has a gap.
     }
@@ -111,7 +158,7 @@ public final class HostMonitor implements AutoCloseable {
     wait.next(
             Stream.concat(
                 Stream.of(ProcessHandle.current()),
-                cluster instanceof Cluster.Local local
+                cluster instanceof Cluster.Monitored local
                     ? local.processes()
                     : ProcessHandle.current().descendants()))
         .ifPresent(this::record);
@@ -142,6 +189,14 @@ public final class HostMonitor implements AutoCloseable {
     // An interrupt must not abort the last measurements.
     boolean isInterrupted = Thread.interrupted();
     recordReport(host.report());
+    if (lostNanos.get() != Long.MAX_VALUE) {
+      // No outage since then can be blamed on the system.
+      recorder.record(
+          new Entry.HostStalled(
+              lostNanos.get(),
+              System.nanoTime() - originNanos - lostNanos.get(),
+              "a host was unreachable"));
+    }
     if (isInterrupted) {
       Thread.currentThread().interrupt();
     }

@@ -14,7 +14,8 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.credentials.Credentials;
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
+import dev.labrys.cluster.process.RemoteHost;
 import dev.labrys.harness.systemfile.Fixes;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
@@ -51,6 +52,7 @@ import java.util.stream.Stream;
 ///   system's default
 /// @param running the cluster file, if the run tests an existing cluster
 /// @param java the Java code that was chosen besides that of the system file
+/// @param hosts the machines on which the nodes run as processes; empty for this one
 public record ClusterPlan(
     Named<SystemUnderTest> namedSystem,
     Deployment deployment,
@@ -59,7 +61,8 @@ public record ClusterPlan(
     LinkPlan links,
     String image,
     Optional<ClusterFile> running,
-    List<JavaCode> java) {
+    List<JavaCode> java,
+    List<RemoteHost.Name> hosts) {
 
   /// The maximum number of nodes.
   public static final int MAX_NODES = 15;
@@ -85,6 +88,20 @@ public record ClusterPlan(
         running.isPresent() == (deployment == Deployment.RUNNING),
         "an existing cluster requires a cluster file");
     java = List.copyOf(java);
+    hosts = List.copyOf(hosts);
+    if (!hosts.isEmpty()) {
+      InvalidInputException.require(
+          deployment == Deployment.PROCESSES,
+          "--hosts runs the nodes as processes, not as "
+              + deployment
+              + ": omit --deploy and --image");
+      InvalidInputException.require(
+          hosts.stream().map(RemoteHost.Name::destination).distinct().count() == hosts.size(),
+          "--hosts names a host twice; use --nodes for more nodes than hosts");
+      InvalidInputException.require(
+          links instanceof LinkPlan.Embedded || links instanceof LinkPlan.Kernel,
+          "a Toxiproxy server would accept connections from any machine: with --hosts, use --links proxies or kernel");
+    }
   }
 
   /// Creates a plan for the system with the given name.
@@ -104,6 +121,7 @@ public record ClusterPlan(
         links,
         image,
         running,
+        List.of(),
         List.of());
   }
 
@@ -140,7 +158,7 @@ public record ClusterPlan(
   /// Returns the names of the nodes.
   public List<NodeId> nodeNames() {
     return running
-        .map(file -> List.copyOf(file.nodes().keySet()))
+        .map(ClusterFile::nodes)
         .or(() -> deployment == Deployment.SIMULATION ? Optional.empty() : tested().fixedNodes())
         .orElseGet(() -> IntStream.rangeClosed(1, nodes).mapToObj(NodeId::numbered).toList());
   }
@@ -159,7 +177,10 @@ public record ClusterPlan(
   public String deploymentText() {
     return running
         .map(file -> "the running cluster " + file.name())
-        .orElseGet(deployment::toString);
+        .orElseGet(() ->
+            hosts.isEmpty()
+                ? deployment.toString()
+                : "processes on " + String.join(", ", hostNames()));
   }
 
   /// Creates a plan with embedded proxies and no base image.
@@ -167,12 +188,13 @@ public record ClusterPlan(
     this(system, deployment, nodes, settings, LinkPlan.EMBEDDED, "");
   }
 
-  /// Returns a copy that uses kernel links if the system needs IP addresses and the links are the
-  /// default.
+  /// Returns a copy that uses kernel links if the links are the default, and proxies can't give the
+  /// system the addresses that it needs.
   public ClusterPlan withCompatibleLinks() {
     return deployment != Deployment.SIMULATION
             && links.equals(LinkPlan.EMBEDDED)
-            && tested().needsIpAddresses()
+            && (tested().needsIpAddresses()
+                || (!hosts.isEmpty() && tested().needsCommonAddresses()))
         ? with(new LinkPlan.Kernel())
         : this;
   }
@@ -324,6 +346,10 @@ public record ClusterPlan(
         system()
             + " needs IP addresses, so its traffic would bypass a Toxiproxy server: omit"
             + " --links");
+    InvalidInputException.require(
+        hosts.isEmpty() || nodes <= hosts.size() || !tested().needsIpAddresses(),
+        "each node of %s needs an IP address of its own, so %d nodes need as many hosts"
+            .formatted(system(), nodes));
     if (running.isEmpty() && !supported.contains(deployment)) {
       throw new InvalidInputException(
           "%s can be deployed as %s, not as %s%s"
@@ -405,19 +431,20 @@ public record ClusterPlan(
   /// Returns a copy with the given links.
   public ClusterPlan with(LinkPlan newLinks) {
     return new ClusterPlan(
-        namedSystem, deployment, nodes, settings, newLinks, image, running, java);
+        namedSystem, deployment, nodes, settings, newLinks, image, running, java, hosts);
   }
 
   /// Returns a copy with the given node count and settings.
   public ClusterPlan with(int newNodes, Settings newSettings) {
     return new ClusterPlan(
-        namedSystem, deployment, newNodes, newSettings, links, image, running, java);
+        namedSystem, deployment, newNodes, newSettings, links, image, running, java, hosts);
   }
 
   /// Returns a copy with the given system.
   public ClusterPlan withSystem(String system) {
     return new ClusterPlan(system, deployment, nodes, settings, links, image, running)
-        .withJava(java);
+        .withJava(java)
+        .withHosts(hosts);
   }
 
   /// Returns a copy with another deployment, and the default links.
@@ -432,12 +459,34 @@ public record ClusterPlan(
 
   /// Returns a copy with the given Java code.
   public ClusterPlan withJava(List<JavaCode> code) {
-    return new ClusterPlan(namedSystem, deployment, nodes, settings, links, image, running, code);
+    return new ClusterPlan(
+        namedSystem, deployment, nodes, settings, links, image, running, code, hosts);
   }
 
   /// Returns a copy with the given image.
   public ClusterPlan withImage(String newImage) {
     return new ClusterPlan(
-        namedSystem, deployment, nodes, settings, links, newImage, running, java);
+        namedSystem, deployment, nodes, settings, links, newImage, running, java, hosts);
+  }
+
+  /// Returns a copy whose nodes run on the given machines.
+  public ClusterPlan withHosts(List<RemoteHost.Name> names) {
+    return new ClusterPlan(
+        namedSystem, deployment, nodes, settings, links, image, running, java, names);
+  }
+
+  public List<String> hostNames() {
+    return hosts.stream().map(Object::toString).toList();
+  }
+
+  /// Returns whether a run filters the packets of its hosts, which would disturb any other run
+  /// there.
+  public boolean needsExclusiveHosts() {
+    return !hosts.isEmpty() && links instanceof LinkPlan.Kernel;
+  }
+
+  /// Returns what to add to the cluster file before faults may take a majority; empty if they may.
+  public Optional<String> majorityProtection() {
+    return running.flatMap(file -> file.missing(ClusterFile.Consent.MAJORITY_LOSS));
   }
 }

@@ -7,7 +7,9 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.container.ComposeSpec;
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
+import dev.labrys.cluster.kubernetes.Pods;
+import dev.labrys.cluster.process.RemoteHost;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
@@ -37,10 +39,11 @@ public record ClusterSelection(
     Settings settings,
     LinkPlan links,
     String image,
-    List<JavaCode> java) {
+    List<JavaCode> java,
+    List<RemoteHost.Name> hosts) {
   /// The names of the fields, which are also those of the options.
   public static final Set<String> FIELDS =
-      Set.of("system", "deploy", "nodes", "set", "links", "image", "java");
+      Set.of("system", "deploy", "nodes", "set", "links", "image", "java", "hosts");
 
   /// Parses the [#FIELDS] of a mapping.
   ///
@@ -67,10 +70,17 @@ public record ClusterSelection(
             .optional("links", yaml -> YamlFields.parse(yaml, LinkPlan::parse))
             .orElse(LinkPlan.EMBEDDED),
         fields.optional("image", YamlFields::text).orElse(""),
-        (fields.fields().get("java") instanceof Yaml.Scalar(int _, String file)
-                ? List.of(file)
-                : fields.items("java", YamlFields::text))
-            .stream().map(file -> JavaCode.parse(file, directory)).toList());
+        oneOrMany(fields, "java").map(file -> JavaCode.parse(file, directory)).toList(),
+        oneOrMany(fields, "hosts")
+            .flatMap(list -> Stream.of(list.split(",", -1)))
+            .map(RemoteHost.Name::parse)
+            .toList());
+  }
+
+  private static Stream<String> oneOrMany(YamlFields fields, String name) {
+    return fields.fields().get(name) instanceof Yaml.Scalar(int _, String text)
+        ? Stream.of(text)
+        : fields.items(name, YamlFields::text).stream();
   }
 
   /// Parses fields that are not from a file. An empty value is absent.
@@ -120,14 +130,17 @@ public record ClusterSelection(
       if (deployment.isPresent()
           || nodes.isPresent()
           || !links.equals(LinkPlan.EMBEDDED)
-          || !image.isEmpty()) {
+          || !image.isEmpty()
+          || !hosts.isEmpty()) {
         throw new InvalidInputException(
-            system + " describes a running cluster: omit deploy, nodes, links and image");
+            system + " describes a running cluster: omit deploy, nodes, links, image and hosts");
       }
-      return ClusterPlan.of(ClusterFile.read(directory.resolve(system)), settings).withJava(java);
+      return ClusterPlan.of(Pods.withNodes(ClusterFile.read(directory.resolve(system))), settings)
+          .withJava(java);
     }
     Named<SystemUnderTest> tested = new Named<>(Systems.resolve(system, directory), Systems::named);
-    Deployment preferred = defaultDeployment.apply(tested.value());
+    Deployment preferred =
+        hosts.isEmpty() ? defaultDeployment.apply(tested.value()) : Deployment.PROCESSES;
     UserCode code =
         new UserCode(Stream.concat(tested.value().java().stream(), java.stream()).toList());
     Deployment fallback =
@@ -145,7 +158,8 @@ public record ClusterSelection(
             links,
             ImageRecipe.resolve(image, directory),
             Optional.empty(),
-            java)
+            java,
+            hosts)
         .withCompatibleLinks();
   }
 }

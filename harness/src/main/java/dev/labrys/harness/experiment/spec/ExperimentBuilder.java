@@ -4,7 +4,7 @@ import dev.labrys.cluster.Client;
 import dev.labrys.cluster.ClientFactory;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Tuning;
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.experiment.spec.Experiment.Load;
 import dev.labrys.harness.experiment.spec.Experiment.NemesisPlan;
 import dev.labrys.history.Seed;

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.labrys.checker.run.RunCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
+import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
+import dev.labrys.cluster.process.RemoteHost;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.nemesis.Plan;
@@ -46,6 +48,8 @@ public record ExperimentFile(
   /// @param clusterPath the path of the cluster file; empty unless the cluster was already running
   /// @param clusterFile the contents of that file
   /// @param java the Java code that was chosen besides that of the system file
+  /// @param hosts the machines of the nodes; empty for the runner's
+  /// @param pods the names of the nodes, if they were pods
   public record Cluster(
       String system,
       String systemName,
@@ -57,7 +61,11 @@ public record ExperimentFile(
       String clusterPath,
       String clusterFile,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          List<JavaCode> java) {
+          List<JavaCode> java,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          List<String> hosts,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+          List<String> pods) {
     private static Cluster of(ClusterPlan plan) {
       return new Cluster(
           plan.tested().reference(),
@@ -69,7 +77,12 @@ public record ExperimentFile(
           plan.image(),
           plan.running().map(running -> running.file().toString()).orElse(""),
           plan.running().map(ClusterFile::text).orElse(""),
-          plan.java());
+          plan.java(),
+          plan.hostNames(),
+          plan.running().filter(file -> file.kubernetes().isPresent()).stream()
+              .flatMap(file -> file.nodes().stream())
+              .map(NodeId::name)
+              .toList());
     }
 
     /// Returns whether this describes `other`, apart from the cluster file. A saved one is never
@@ -83,7 +96,8 @@ public record ExperimentFile(
           clusterPath.isEmpty()
               ? Optional.empty()
               : Optional.of(
-                  ClusterFile.parse(Path.of(clusterPath), clusterFile).withReplicas(nodes)));
+                  ClusterFile.parse(Path.of(clusterPath), clusterFile)
+                      .withPods(pods.stream().map(NodeId::new).toList())));
     }
 
     private ClusterPlan plan(Optional<ClusterFile> running) {
@@ -95,7 +109,8 @@ public record ExperimentFile(
               LinkPlan.parse(links),
               image,
               running)
-          .withJava(java);
+          .withJava(java)
+          .withHosts(hosts.stream().map(RemoteHost.Name::parse).toList());
     }
   }
 
@@ -221,9 +236,9 @@ public record ExperimentFile(
             convert.apply(cluster.image()),
             convert.apply(cluster.clusterPath()),
             cluster.clusterFile(),
-            cluster.java().stream()
-                .map(code -> code.withPath(convert.apply(code.path())))
-                .toList());
+            cluster.java().stream().map(code -> code.withPath(convert.apply(code.path()))).toList(),
+            cluster.hosts(),
+            cluster.pods());
     return new ExperimentFile(
         labrysExperiment, name, seed, converted, load, nemesis, shrunk, failFast, versions);
   }

@@ -33,9 +33,10 @@ public record UserCode(List<JavaCode> sources) {
       throw new InvalidInputException(
           "a Java client uses real sockets, so it needs processes or containers, not simulation");
     }
-    boolean hasOwnNodes = deployment == Deployment.PROCESSES || deployment == Deployment.CONTAINERS;
+
     return new Extensions(
-        clients.stream().findFirst(), hasOwnNodes ? objects(NodeFault.class) : List.of());
+        clients.stream().findFirst(),
+        deployment == Deployment.SIMULATION ? List.of() : objects(NodeFault.class));
   }
 
   /// Returns a caveat for each workload that runs by its emulation on a system that offers

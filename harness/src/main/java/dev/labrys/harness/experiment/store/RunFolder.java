@@ -9,6 +9,8 @@ import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.experiment.spec.HuntContext;
 import dev.labrys.harness.experiment.spec.JsonFiles;
 import dev.labrys.harness.experiment.spec.MalformedRunException;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunFiles;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.nemesis.Plan;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -255,7 +258,12 @@ public record RunFolder(Path path, boolean isTrusted) {
 
   /// Returns the faults that were injected, with their actual times and target nodes.
   public Plan injectedFaults() throws IOException {
-    return Plan.replay(RunRecord.read(files()).events().faults());
+    RunEvents events = RunRecord.read(files()).events();
+    Set<Entry.FaultNested> nested = Set.copyOf(events.entries(Entry.FaultNested.class));
+    return Plan.replay(
+        events.faults().stream()
+            .filter(fault -> !nested.contains(new Entry.FaultNested(fault.id())))
+            .toList());
   }
 
   /// The requested plan, if the run has faults.

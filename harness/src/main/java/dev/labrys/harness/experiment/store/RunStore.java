@@ -1,9 +1,7 @@
 package dev.labrys.harness.experiment.store;
 
 import dev.labrys.checker.Status;
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.FileTrees;
-import dev.labrys.cluster.machine.DiskLeftovers;
 import dev.labrys.harness.experiment.spec.AtomicFile;
 import dev.labrys.harness.experiment.spec.JsonFiles;
 import java.io.IOException;
@@ -128,12 +126,12 @@ public final class RunStore {
     return bytes.get();
   }
 
-  /// Unmounts the node disks of a run and deletes its folder. Symbolic links are not followed.
+  /// Deletes the folder of a run. Symbolic links are not followed.
   ///
   /// @throws IOException if the run is in progress or cannot be deleted
   public static void delete(RunFolder folder) throws IOException {
     folder.requireFinished();
-    new DiskLeftovers(folder.path().toRealPath()).remove(CleanupScope.ORPHANS);
+
     FileTrees.delete(folder.path());
   }
 }

@@ -13,6 +13,9 @@ import java.util.Set;
 /// Finds the options of a stored run that can execute code, and therefore require `--trust`.
 public final class UntrustedOptions {
 
+  /// Stands for the hosts among the chosen options. It can't be the key of a setting.
+  public static final String HOSTS = "--hosts";
+
   private UntrustedOptions() {}
 
   /// Returns these options in command line syntax. Does not read any file that they refer to. The
@@ -34,6 +37,9 @@ public final class UntrustedOptions {
       options.add("--system " + cluster.system());
     }
     cluster.java().forEach(code -> options.add("--java " + code));
+    if (!cluster.hosts().isEmpty() && !chosen.contains(HOSTS)) {
+      options.add("--hosts " + String.join(",", cluster.hostNames()));
+    }
     if (!cluster.image().isEmpty()) {
       options.add("--image " + cluster.image());
     }

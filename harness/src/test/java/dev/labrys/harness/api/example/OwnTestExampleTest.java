@@ -12,7 +12,7 @@ import dev.labrys.cluster.NodeFault;
 import dev.labrys.harness.api.RaftTest;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.history.Value;
-import dev.labrys.nemesis.Target;
+import dev.labrys.sdk.node.Node;
 import dev.labrys.workload.Emulation;
 import dev.labrys.workload.Generator;
 import dev.labrys.workload.KeyPlan;
@@ -96,7 +96,7 @@ final class OwnTestExampleTest {
     }
   }
 
-  /// Leaves a trace of each step, by a command on the node.
+  /// Inspects a node while it is down, and leaves a trace of its healing.
   record Tracing(String log) implements NodeFault {
     @Override
     public String name() {
@@ -104,13 +104,14 @@ final class OwnTestExampleTest {
     }
 
     @Override
-    public void inject(Target node) throws IOException {
-      node.run("sh", "-c", "test -d {data} && echo inject >>" + log);
-    }
-
-    @Override
-    public void heal(Target node) throws IOException {
-      node.run("sh", "-c", "echo heal >>" + log);
+    public void inject(Injection fault) throws IOException {
+      Node node = fault.target();
+      String pid = node.run("echo", "{pid}");
+      node.kill();
+      fault.record("files", Value.of(node.run("ls", "{data}")));
+      node.run("sh", "-c", "! kill -0 %s && echo inject >>%s".formatted(pid, log));
+      node.start();
+      node.runOnHeal("sh", "-c", "echo heal >>" + log);
     }
   }
 
@@ -179,6 +180,7 @@ final class OwnTestExampleTest {
             .run();
 
     result.assertValid();
+    assertThat(result.folder().resolve("events.jsonl")).content().contains("\"files\"");
     assertThat(log).content().startsWith("inject\n").endsWith("heal\n");
   }
 

@@ -7,7 +7,7 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.running.ClusterFile;
+import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;

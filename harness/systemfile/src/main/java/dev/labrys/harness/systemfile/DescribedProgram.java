@@ -12,6 +12,7 @@ import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.credentials.Tls;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.keyvalue.KeyValueClient;
@@ -30,10 +31,7 @@ import dev.labrys.sdk.internal.FixSwitches;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,7 +49,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// The program of a system defined in a YAML file.
 final class DescribedProgram
@@ -115,9 +112,10 @@ final class DescribedProgram
                     : Optional.empty(),
             node -> launched.getOrDefault(node, Map.of("id", List.of(node.name()))));
     Runbook declared =
-        system.deployment() == Deployment.RUNNING
-            ? file.operator().requestsOnly(launcher, this::call)
-            : file.operator().runbook(launcher, this::call).with(system.extensions().commands());
+        (system.deployment() == Deployment.RUNNING
+                ? file.operator().forExistingCluster(launcher, this::task)
+                : file.operator().runbook(launcher, this::task))
+            .with(system.extensions().commands());
     this.runbook =
         file.client().orElse(null) instanceof SqlFields
             ? declared.then(SqlFields.trial(file, this::clients, system, declared.timeout()))
@@ -228,10 +226,19 @@ final class DescribedProgram
 
   @Override
   public Set<Path> hostPaths() {
+    return paths(true);
+  }
+
+  @Override
+  public Set<Path> installation() {
+    return paths(false);
+  }
+
+  private Set<Path> paths(boolean isForContainers) {
     // Reject an unusable client before any node starts.
     values();
     try {
-      return launcher.hostPaths();
+      return isForContainers ? launcher.hostPaths() : launcher.installation();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -247,26 +254,60 @@ final class DescribedProgram
     return runbook;
   }
 
-  private void call(OperatorFields.Call call, Runbook.Node node) throws IOException {
-    if (call.isRequest()) {
-      Map<String, List<String>> placeholders = new HashMap<>(values());
-      placeholders.put("id", List.of(node.id().name()));
-      placeholders.put("number", List.of(Integer.toString(node.nodes().indexOf(node.id()) + 1)));
-      placeholders.put(
-          "nodes", List.of(String.join(" ", node.nodes().stream().map(NodeId::name).toList())));
-      for (String name : List.of("all", "advertise")) {
-        List<String> words =
-            launched.getOrDefault(node.id(), Map.of()).getOrDefault(name, List.of());
-        placeholders.put(name, List.of(String.join(" ", words)));
-      }
-      placeholders.replace(Releases.VERSION, List.of(launcher.releases().version(node.release())));
-      try {
-        send(node, call.template().text(placeholders).strip(), runbook.timeout());
-      } catch (NotDoneException e) {
-        throw new Runbook.RefusedException(e);
-      }
-    } else {
-      node.run(setup -> call.template().fill(placeholders(setup)), runbook.timeout());
+  private Runbook.Task task(OperatorFields.Call call) {
+    return call.isRequest()
+        ? node -> request(call, node)
+        : new Runbook.CommandLine(
+            setup -> commandLine(call.template(), setup),
+            file.operator().startTimeout().orElse(Runbook.DEFAULT_TIMEOUT));
+  }
+
+  private List<String> commandLine(Template template, NodeSetup setup) {
+    Map<String, List<String>> placeholders =
+        system.deployment() == Deployment.RUNNING
+            ? existingPlaceholders(template, setup)
+            : placeholders(setup);
+    if (template.has(OperatorFields.PID)) {
+      placeholders.put(OperatorFields.PID, List.of(Long.toString(setup.pid())));
+    }
+    return template.fill(placeholders);
+  }
+
+  /// Returns what is known about a node that Labrys did not start. A command that needs more is
+  /// refused, because an empty path could make it do harm.
+  private Map<String, List<String>> existingPlaceholders(Template template, NodeSetup setup) {
+    Map<String, List<String>> placeholders = Template.values(system.options());
+    placeholders.put("id", List.of(setup.node().name()));
+    placeholders.put("number", List.of(Integer.toString(setup.nodes().indexOf(setup.node()) + 1)));
+    placeholders.put("role", List.of(file.roles().nameOf(setup.node())));
+    Template.put(placeholders, CLIENT_PORT, setup.direct(CLIENT_PORT));
+    file.operator().program().ifPresent(name -> placeholders.put(Launcher.PROGRAM, List.of(name)));
+    if (template.has("data")) {
+      placeholders.put("data", List.of(setup.data().toString()));
+    }
+    for (String name : template.placeholders()) {
+      InvalidInputException.require(
+          placeholders.containsKey(name) || name.equals(OperatorFields.PID),
+          "{%s} is not known for an existing cluster".formatted(name));
+    }
+    return placeholders;
+  }
+
+  private void request(OperatorFields.Call call, Runbook.Node node) throws IOException {
+    Map<String, List<String>> placeholders = new HashMap<>(values());
+    placeholders.put("id", List.of(node.id().name()));
+    placeholders.put("number", List.of(Integer.toString(node.nodes().indexOf(node.id()) + 1)));
+    placeholders.put(
+        "nodes", List.of(String.join(" ", node.nodes().stream().map(NodeId::name).toList())));
+    for (String name : List.of("all", "advertise")) {
+      List<String> words = launched.getOrDefault(node.id(), Map.of()).getOrDefault(name, List.of());
+      placeholders.put(name, List.of(String.join(" ", words)));
+    }
+    placeholders.replace(Releases.VERSION, List.of(launcher.releases().version(node.release())));
+    try {
+      send(node, call.template().text(placeholders).strip(), runbook.timeout());
+    } catch (NotDoneException e) {
+      throw new Runbook.RefusedException(e);
     }
   }
 
@@ -452,16 +493,10 @@ final class DescribedProgram
   }
 
   @Override
-  public List<Path> files(NodeFiles.Part part, Path data) throws IOException {
-    PathMatcher pattern =
-        data.getFileSystem().getPathMatcher("glob:" + file.dataFiles().getOrDefault(part, ""));
-    try (Stream<Path> all = Files.walk(data)) {
-      return all.filter(path ->
-              Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)
-                  && pattern.matches(data.relativize(path)))
-          .sorted()
-          .toList();
-    }
+  public boolean holds(NodeFiles.Part part, Path name) {
+    return name.getFileSystem()
+        .getPathMatcher("glob:" + file.dataFiles().getOrDefault(part, ""))
+        .matches(name);
   }
 
   @Override

@@ -139,6 +139,8 @@ final class Endpoints implements Closeable {
                     http.get(node.address(port), path, dialer.ticker().nanos() + timeout.toNanos());
                 yield response.status() + " " + response.body();
               }
+              case ServerFields.Source.Command _ when system.deployment() == Deployment.RUNNING ->
+                  throw new IOException("the placeholders of the command are not known");
               case ServerFields.Source.Command(Template words) ->
                   node.run(
                       _ -> words.fill(placeholders),

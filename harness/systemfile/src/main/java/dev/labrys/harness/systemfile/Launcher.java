@@ -203,9 +203,8 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
     return new Launch(command, environment, file.readiness(node), files);
   }
 
-  /// Returns the paths behind the placeholders that a node uses and, unless it has an image, its
-  /// installed programs.
-  Set<Path> hostPaths() throws IOException {
+  /// Returns the paths behind the placeholders that a node uses.
+  private Set<Path> placeholderPaths() throws IOException {
     Map<String, List<String>> values = builds.get(file, settings);
     Template used =
         new Template(
@@ -218,7 +217,40 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
         .flatMap(name -> values.getOrDefault(name, List.of()).stream())
         .flatMap(value -> Stream.of(value.split(File.pathSeparator, -1)))
         .forEach(path -> paths.add(Path.of(path)));
-    Path build = Path.of(values.getOrDefault("build", List.of()).getFirst());
+    paths.removeIf(path -> path.getNameCount() == 0 || !Files.exists(path));
+    return paths;
+  }
+
+  /// Returns the [#placeholderPaths], and the server. A command that begins with a bare name, or
+  /// with a program of the system's own directories, is expected on the host.
+  Set<Path> installation() throws IOException {
+    Set<Path> paths = placeholderPaths();
+    for (Release release : releases().all()) {
+      Map<String, List<String>> own = values(release);
+      List<String> programs = new ArrayList<>(own.getOrDefault(PROGRAM, List.of()));
+      for (Recipe role : file.variants()) {
+        String first = role.start().orElseThrow().fill(own).getFirst();
+        if (first.startsWith("/") && !first.matches("(/usr)?/s?bin/.*")) {
+          programs.add(first);
+        }
+      }
+      for (String program : programs) {
+        Path folder = Preparation.installationOf(Path.of(program));
+        // A folder such as /usr/local holds much more than this server.
+        paths.add(
+            folder.toString().matches("/|/usr|/usr/local")
+                    || folder.equals(Path.of(System.getProperty("user.home")))
+                ? Path.of(program)
+                : folder);
+      }
+    }
+    return paths;
+  }
+
+  /// Returns the [#placeholderPaths] and, unless the nodes have an image, their installed programs.
+  Set<Path> hostPaths() throws IOException {
+    Set<Path> paths = placeholderPaths();
+    Path build = Path.of(builds.get(file, settings).getOrDefault("build", List.of()).getFirst());
     if (image.isEmpty()) {
       for (Release release : releases().all()) {
         Map<String, List<String>> own = values(release);

@@ -7,8 +7,8 @@ import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.history.record.FaultEffect;
-import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,6 +28,9 @@ record OperatorFields(
     List<Command> commands,
     Procedure upgrade,
     Procedure downgrade) {
+  /// The placeholder of command lines for the ID of the server's process.
+  static final String PID = "pid";
+
   private static final String EACH = "each";
   private static final String TARGET_VERSION = "target-version";
 
@@ -52,10 +55,10 @@ record OperatorFields(
   record Command(
       Runbook.Declaration declared, Call call, Optional<Call> undo, List<VariedSetting> required) {}
 
-  /// Performs a call on a node.
+  /// Returns the task that performs a call.
   @FunctionalInterface
   interface Caller {
-    void call(Call call, Runbook.Node node) throws IOException;
+    Runbook.Task task(Call call);
   }
 
   static OperatorFields parse(
@@ -140,7 +143,7 @@ record OperatorFields(
                     .with("all")
                     .with("advertise")
                     .settings())
-            : templates.parse(yaml, Field.START),
+            : templates.with(PID).parse(yaml, Field.START),
         isRequest);
   }
 
@@ -161,9 +164,14 @@ record OperatorFields(
     if (message.isPresent() && !effects.contains(FaultEffect.MAY_CRASH)) {
       throw fields.mapping().error("'crash-message' requires the effect 'may-crash'");
     }
-    if (undo.isEmpty()
-        && !effects.contains(FaultEffect.MAY_CRASH)
-        && !effects.contains(FaultEffect.FAILS_WRITES)) {
+    // After these effects, the node may have to be restarted or repaired.
+    Set<FaultEffect> lasting =
+        Set.of(
+            FaultEffect.MAY_CRASH,
+            FaultEffect.FAILS_WRITES,
+            FaultEffect.CORRUPTS_DATA,
+            FaultEffect.LOSES_DURABLE_DATA);
+    if (undo.isEmpty() && Collections.disjoint(effects, lasting)) {
       effects.add(FaultEffect.INSTANTANEOUS);
     }
     List<VariedSetting> required =
@@ -226,24 +234,27 @@ record OperatorFields(
     return new Runbook(
         startTimeout,
         bind(Field.SETUP, setup, launcher, caller),
-        commandsWith(launcher.settings())
-            .map(command ->
-                new Runbook.Command(
-                    command.declared(),
-                    task(command.call(), caller),
-                    command.undo().map(undo -> task(undo, caller))))
-            .toList(),
+        bindCommands(launcher, caller),
         launcher.releases().initial(),
         versions);
   }
 
-  /// Returns the runbook of an existing cluster, whose nodes can only be sent requests.
-  Runbook requestsOnly(Launcher launcher, Caller caller) {
+  private List<Runbook.Command> bindCommands(Launcher launcher, Caller caller) {
+    return commandsWith(launcher.settings())
+        .map(command ->
+            new Runbook.Command(
+                command.declared(), caller.task(command.call()), command.undo().map(caller::task)))
+        .toList();
+  }
+
+  /// Returns the runbook of an existing cluster. The command lines of a setup form a cluster, so
+  /// only its requests apply.
+  Runbook forExistingCluster(Launcher launcher, Caller caller) {
     List<Step> requests = setup.stream().filter(step -> step.call().isRequest()).toList();
     return new Runbook(
         startTimeout,
         bind(Field.SETUP, requests, launcher, caller),
-        List.of(),
+        bindCommands(launcher, caller),
         Release.OLDER,
         Map.of());
   }
@@ -252,7 +263,8 @@ record OperatorFields(
     Field field = release == Release.NEWER ? Field.UPGRADE : Field.DOWNGRADE;
     Procedure procedure = release == Release.NEWER ? upgrade : downgrade;
     Caller withTarget =
-        (call, node) -> caller.call(call.with(TARGET_VERSION, launcher.number(release)), node);
+        call ->
+            node -> caller.task(call.with(TARGET_VERSION, launcher.number(release))).perform(node);
     return new Runbook.Version(
         launcher.name(release),
         bind(field, procedure.before(), launcher, withTarget),
@@ -266,13 +278,10 @@ record OperatorFields(
             new Runbook.Step(
                 "the %s step '%s'"
                     .formatted(field, String.join(" ", step.call().template().words())),
-                task(step.call(), caller),
+                caller.task(step.call()),
                 step.isOnEachNode(),
-                node -> step.role().map(launcher.file().roles().nameOf(node)::equals).orElse(true)))
+                node -> step.role().map(launcher.file().roles().nameOf(node)::equals).orElse(true),
+                false))
         .toList();
-  }
-
-  private static Runbook.Task task(Call call, Caller caller) {
-    return node -> caller.call(call, node);
   }
 }

@@ -86,13 +86,16 @@ record Preparation(
             .flatMap(name -> find(name).stream())
             .toList()) {
       for (Path path : List.of(file.normalize(), file.toRealPath())) {
-        Path folder = path.resolveSibling("");
-        folders.add(
-            Stream.of("bin", "sbin", "shims").anyMatch(folder::endsWith)
-                ? folder.resolveSibling("")
-                : folder);
+        folders.add(installationOf(path));
       }
     }
     return folders;
+  }
+
+  static Path installationOf(Path program) {
+    Path folder = program.resolveSibling("");
+    return Stream.of("bin", "sbin", "shims").anyMatch(folder::endsWith)
+        ? folder.resolveSibling("")
+        : folder;
   }
 }

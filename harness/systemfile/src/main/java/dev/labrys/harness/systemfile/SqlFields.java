@@ -71,7 +71,7 @@ record SqlFields(Template driver, Template url, YamlFields fields) implements Ja
             }
           }
         };
-    return new Runbook.Step("the first transaction", task, false, file::servesClients);
+    return new Runbook.Step("the first transaction", task, false, file::servesClients, true);
   }
 
   /// Rejects settings that would put a password into the URL.

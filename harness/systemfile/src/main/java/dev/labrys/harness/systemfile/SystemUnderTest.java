@@ -237,6 +237,11 @@ public record SystemUnderTest(
     return recipe.addresses() == Recipe.Addresses.IP || compose().isPresent();
   }
 
+  /// Returns whether all nodes must know a peer by the same host name and port.
+  public boolean needsCommonAddresses() {
+    return recipe.addresses() == Recipe.Addresses.COMMON;
+  }
+
   /// Returns whether a removed real node can be added again only with an empty data folder.
   public boolean rejoinsEmpty(SystemSettings chosen) {
     return recipe.admin().rejoin().isPresent()

@@ -88,6 +88,13 @@ record Template(List<String> words) {
             Matcher.quoteReplacement(quoted.group(1) == null ? quoted.group(2) : quoted.group(1)));
   }
 
+  List<String> placeholders() {
+    return words.stream()
+        .flatMap(word -> PLACEHOLDER.matcher(word).results())
+        .map(found -> found.group(1))
+        .toList();
+  }
+
   boolean has(String placeholder) {
     return words.stream().anyMatch(word -> word.contains("{" + placeholder + "}"));
   }

@@ -108,8 +108,7 @@ final class GatewayTest {
         workspace.program(Systems.named(file.toString()), SystemSettings.of(Deployment.PROCESSES));
 
     try (Closeable _ = (Closeable) program) {
-      Optional<NodeStatus> early =
-          program.status(new Runbook.RemoteNode(N1, List.of(N1), own), Program.STATUS_TIMEOUT);
+      Optional<NodeStatus> early = program.status(new NodeAt(N1, own), Program.STATUS_TIMEOUT);
       program.client(new TreeMap<>(Map.of(N1, proxy)), Client.Routing.LEADER).close();
 
       assertThat(early).isEmpty();
@@ -118,10 +117,7 @@ final class GatewayTest {
               Await.until(
                   Duration.ofSeconds(30),
                   () ->
-                      program
-                          .status(
-                              new Runbook.RemoteNode(N1, List.of(N1), own), Program.STATUS_TIMEOUT)
-                          .equals(leading)))
+                      program.status(new NodeAt(N1, own), Program.STATUS_TIMEOUT).equals(leading)))
           .isTrue();
     }
   }

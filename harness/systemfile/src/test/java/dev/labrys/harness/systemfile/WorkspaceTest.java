@@ -8,7 +8,6 @@ import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -153,8 +152,7 @@ final class WorkspaceTest {
 
       assertThat(
               program
-                  .status(
-                      new Runbook.RemoteNode(node, List.of(node), address), Program.STATUS_TIMEOUT)
+                  .status(new NodeAt(node, address), Program.STATUS_TIMEOUT)
                   .orElseThrow()
                   .term())
           .isEqualTo(7);

@@ -1,17 +1,18 @@
 package dev.labrys.raft.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Program;
+import dev.labrys.cluster.existing.ClusterFile;
+import dev.labrys.cluster.existing.ExistingCluster;
+import dev.labrys.cluster.existing.ShellNodes;
 import dev.labrys.cluster.process.ProcessCluster;
-import dev.labrys.cluster.running.ClusterFile;
-import dev.labrys.cluster.running.Pods;
-import dev.labrys.cluster.running.RunningCluster;
+import dev.labrys.nemesis.links.ExistingProxies;
 import dev.labrys.nemesis.links.LinkProxies;
 import dev.labrys.nemesis.toxiproxy.ToxiproxyOptions;
 import dev.labrys.nemesis.toxiproxy.ToxiproxyServer;
@@ -89,16 +90,20 @@ final class ProxiesOfARunningClusterTest {
       List<NodeId> rest = without(old, started.nodes());
       String untouched = server.toxiproxy().request("GET", "/proxies", "").body();
 
-      try (RunningCluster cluster =
-          RunningCluster.open(
-              Pods.connect(describe(server, started)),
-              RaftNodes.program(),
-              folder.resolve("logs"))) {
+      ClusterFile file = describe(server, started);
+      Program program = RaftNodes.program();
+      Path logs = folder.resolve("logs");
+
+      try (ExistingCluster cluster =
+          new ExistingCluster(
+              file,
+              ShellNodes.connect(
+                  file, program, logs, lease -> new ExistingProxies(file.proxies(), lease)),
+              program,
+              logs)) {
         cluster.capabilities().require(Capability.CUT_LINKS);
-        DirectedLink oneWay = DirectedLink.between(old, rest.getFirst());
-        assertThatThrownBy(() -> cluster.network(Map.of(oneWay, LinkState.Blocked.HELD)))
-            .hasMessageContaining("disabling a proxy cuts both directions");
-        assertThat(server.toxiproxy().request("GET", "/proxies", "").body()).isEqualTo(untouched);
+        assertThat(cluster.capabilities().unsupportedReason(Capability.CUT_ONE_WAY))
+            .hasValue("disabling a proxy cuts both directions");
 
         cluster.network(around(old, started.nodes(), LinkState.Blocked.HELD));
         raft.write(rest, 1);

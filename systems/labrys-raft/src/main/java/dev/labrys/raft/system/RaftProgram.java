@@ -26,7 +26,6 @@ import dev.labrys.simulator.ReplicaState;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +37,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -218,15 +218,21 @@ public record RaftProgram(
   }
 
   @Override
-  public List<Path> files(NodeFiles.Part part, Path data) {
+  public boolean holds(NodeFiles.Part part, Path file) {
     String name =
         switch (part) {
           case LOG -> "log";
           case SNAPSHOT -> "snapshot";
           case VOTE -> "vote";
         };
-    Path file = data.resolve("data").resolve(name);
-    return Files.exists(file) ? List.of(file) : List.of();
+    return file.equals(Path.of("data", name));
+  }
+
+  @Override
+  public Set<Path> installation() {
+    Set<Path> paths = new TreeSet<>(classPath());
+    paths.add(Path.of(System.getProperty("java.home")));
+    return paths;
   }
 
   @Override

@@ -55,6 +55,7 @@ public final class FaultCoverage {
     NONE("no effect"),
     UNDAMAGED("changed no file"),
     NO_DATA("no effect, because the nodes keep no data in {data}"),
+    KILLED("killed, because the node did not shut down in time"),
     UNCONFIRMED("ended before it was confirmed"),
     UNOBSERVED("not verified");
 
@@ -188,6 +189,11 @@ public final class FaultCoverage {
       return Effect.UNCONFIRMED;
     }
     List<String> nodes = fault.fault().nodes();
+    if (fault.has(FaultEffect.STOPS_PROCESS)
+        && !fault.has(FaultEffect.CHANGES_VERSION)
+        && nodes.stream().allMatch(node -> wasKilled(node, fault))) {
+      return Effect.KILLED;
+    }
     if (events.hasLeftFilesIntact(fault)) {
       return Effect.UNDAMAGED;
     }
@@ -211,6 +217,14 @@ public final class FaultCoverage {
     NodeState expected =
         fault.has(FaultEffect.STOPS_PROCESS) ? NodeState.STOPPED : NodeState.PAUSED;
     return verifiedIf(nodes.stream().anyMatch(node -> wasInState(expected, node, fault)));
+  }
+
+  private boolean wasKilled(String node, RecordedFault stop) {
+    return events.all(Entry.StopTimedOut.class).stream()
+        .anyMatch(kill ->
+            kill.entry().node().equals(node)
+                && stop.startNanos() <= kill.nanos()
+                && kill.nanos() <= stop.activeNanos());
   }
 
   private Effect effectOnLinks(RecordedFault fault) {

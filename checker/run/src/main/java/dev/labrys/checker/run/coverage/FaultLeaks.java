@@ -44,12 +44,14 @@ final class FaultLeaks {
   private final List<String> nodes;
   private final List<Request> writes;
   private final List<Timed<Entry.Polled>> polls;
+  private final List<Timed<Entry.ProcessChanged>> processChanges;
 
   FaultLeaks(RunRecord record) {
     this.record = record;
     this.nodes = record.setup().nodes();
     this.writes = record.history().requests().stream().filter(Request::hasChangedState).toList();
     this.polls = record.events().all(Entry.Polled.class);
+    this.processChanges = record.events().all(Entry.ProcessChanged.class);
   }
 
   Optional<CheckResult> find() {
@@ -58,7 +60,9 @@ final class FaultLeaks {
         record.setup().has(Guarantee.EXACT_RECORD)
             ? Stream.empty()
             : record.events().faults().stream();
-    return findWriteWhileAllHalted()
+    return (record.setup().hasExternalRestarts()
+            ? Optional.<CheckResult>empty()
+            : findWriteWhileAllHalted())
         .or(() ->
             real.filter(fault -> !fault.isFailed() && fault.activeNanos() < fault.healingNanos())
                 .flatMap(
@@ -123,7 +127,7 @@ final class FaultLeaks {
     Set<String> running = new HashSet<>(nodes);
     long fromNanos = RecordedFault.NEVER;
     List<Request> found = new ArrayList<>();
-    for (Timed<Entry.ProcessChanged> change : record.events().all(Entry.ProcessChanged.class)) {
+    for (Timed<Entry.ProcessChanged> change : processChanges) {
       if (change.entry().state() == NodeState.RUNNING) {
         running.add(change.entry().node());
         writes(fromNanos, change.nanos()).findFirst().ifPresent(found::add);
@@ -151,14 +155,8 @@ final class FaultLeaks {
     }
     return halt.fault().nodes().stream()
         .filter(node ->
-            Timed.since(polls, Timed::nanos, halt.activeNanos()).stream()
-                        .takeWhile(poll -> poll.nanos() < halt.healingNanos())
-                        .filter(poll -> poll.entry().node().equals(node))
-                        .flatMap(poll -> poll.entry().status().stream())
-                        .distinct()
-                        .count()
-                    >= MIN_ADVANCES
-                || keptServing(node, new Interval(halt.activeNanos(), halt.healingNanos())))
+            haltedPeriods(node, halt).stream()
+                .anyMatch(time -> keptAnswering(node, time) || keptServing(node, time)))
         .findFirst()
         .map(node ->
             isStop
@@ -170,6 +168,40 @@ final class FaultLeaks {
                     "a paused node kept answering",
                     "%s kept answering after it was paused at %s: either the pause did not reach the process that serves, or a supervisor replaced that process"
                         .formatted(node, Timed.seconds(halt.activeNanos()))));
+  }
+
+  /// Returns the parts of a fault in which the nemesis did not let `node` run. It does so to shut
+  /// down a paused node, and to restart one that is then paused again.
+  private List<Interval> haltedPeriods(String node, RecordedFault halt) {
+    List<Interval> periods = new ArrayList<>();
+    long fromNanos = halt.activeNanos();
+    for (Timed<Entry.ProcessChanged> change :
+        Timed.since(processChanges, Timed::nanos, halt.activeNanos())) {
+      if (change.nanos() >= halt.healingNanos()) {
+        break;
+      }
+      if (change.entry().node().equals(node)) {
+        if (fromNanos != RecordedFault.NEVER) {
+          periods.add(new Interval(fromNanos, change.nanos()));
+        }
+        fromNanos =
+            change.entry().state() == NodeState.RUNNING ? RecordedFault.NEVER : change.nanos();
+      }
+    }
+    if (fromNanos != RecordedFault.NEVER) {
+      periods.add(new Interval(fromNanos, halt.healingNanos()));
+    }
+    return periods;
+  }
+
+  private boolean keptAnswering(String node, Interval time) {
+    return Timed.since(polls, Timed::nanos, time.fromNanos()).stream()
+            .takeWhile(poll -> poll.nanos() < time.toNanos())
+            .filter(poll -> poll.entry().node().equals(node))
+            .flatMap(poll -> poll.entry().status().stream())
+            .distinct()
+            .count()
+        >= MIN_ADVANCES;
   }
 
   private Optional<CheckResult> findLeakingCut(RecordedFault cut) {

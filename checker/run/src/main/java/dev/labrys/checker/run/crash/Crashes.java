@@ -218,7 +218,7 @@ public final class Crashes {
     boolean isCrash = isCrash(exit);
     String description =
         exit.code().isEmpty()
-            ? "and was restarted from outside"
+            ? "by itself, or was ended from outside"
             : "with " + Optional.ofNullable(SIGNALS.get(code)).orElse("exit code " + code);
     String cause = "";
     if (exit.isMemoryKill()) {

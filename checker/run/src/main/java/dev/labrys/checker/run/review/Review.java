@@ -13,6 +13,7 @@ import dev.labrys.checker.run.liveness.Health;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.history.PublicApi;
+import dev.labrys.history.Value;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RunEvents;
@@ -128,6 +129,17 @@ public final class Review {
   /// Returns the periods in which one node was seen to lead one term.
   public List<Interval> leaderships() {
     return record.events().leaderships().stream().map(NodePeriod::interval).toList();
+  }
+
+  /// A value that a fault of your own has recorded, and the time at which it did so.
+  public record Recorded(long nanos, Value value) {}
+
+  /// Returns the values that faults of your own have recorded under a name, in order.
+  public List<Recorded> recorded(String name) {
+    return record.events().all(Entry.ValueRecorded.class).stream()
+        .filter(each -> each.entry().name().equals(name))
+        .map(each -> new Recorded(each.nanos(), each.entry().value()))
+        .toList();
   }
 
   /// Returns the maximum election timeout of the system.

@@ -1,0 +1,34 @@
+package dev.labrys.cluster.machine;
+
+import dev.labrys.cluster.host.HostLease;
+import dev.labrys.cluster.host.ShellHost;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// The host on which the processes and files of a node can be seen. For a container, that is the
+/// machine of its engine.
+///
+/// @param lease undoes faults there if the runner dies
+/// @param folder where to keep disk images and backups
+/// @param kill for a node that outlives the run, the command that kills it. Its files belong to
+///   another user, and the host must be able to restore them by itself
+public record NodeHome(HostLease lease, Path folder, Optional<List<String>> kill) {
+  public NodeHome(HostLease lease, Path folder) {
+    this(lease, folder, Optional.empty());
+  }
+
+  public boolean isLocal() {
+    return lease.host() == ShellHost.LOCAL;
+  }
+
+  /// Runs a command as the owner of the node, and returns its output.
+  public String run(List<String> command) throws IOException {
+    return lease.command(asOwner(command)).output();
+  }
+
+  List<String> asOwner(List<String> command) {
+    return kill.isPresent() ? lease.host().asRoot(command) : command;
+  }
+}
