@@ -1,4 +1,4 @@
-# A nightly hunt on Kubernetes 1.29 or later. Each night is an Indexed Job: every index but the last runs a shard, and the
+# A nightly hunt on Kubernetes 1.31 or later. Each night is an Indexed Job: every index but the last runs a shard, and the
 # last one merges them. The Job succeeds only if the whole hunt passes.
 #
 #   kubectl apply -f hunt.yaml
@@ -13,17 +13,16 @@ data:
     shards=/results/shards/$JOB_UID
     if [ "$JOB_COMPLETION_INDEX" -lt "$SHARDS" ]; then
       shard=$((JOB_COMPLETION_INDEX + 1))
+      # An earlier attempt may have been evicted.
+      rm -rf "$shards/$shard"
       mkdir -p "$shards/$shard"
       # The same in all shards, and new for every Job.
       seed=$((0x${JOB_UID%%-*}))
       labrys hunt "$SYSTEM" --seed "$seed" --runs "$RUNS" --shard "$shard/$SHARDS" --out "$shards/$shard"
-      # The merge decides the verdict.
-      exec touch "$shards/$shard/done"
+      # The merge decides the verdict. Any other exit code makes Kubernetes retry the shard.
+      exit $(($? > 4 ? 70 : 0))
     fi
-    # A shard that has not finished by the deadline fails the hunt.
-    deadline=$(($(date +%s) + MAX_WAIT_SECONDS))
-    while [ "$(ls "$shards"/*/done 2>/dev/null | wc -l)" -lt "$SHARDS" ] && [ "$(date +%s)" -lt "$deadline" ]; do sleep 2; done
-    labrys merge "$shards" --out "/results/hunts/$JOB"
+    labrys merge "$shards" --job "$JOB" --out "/results/hunts/$JOB"
     status=$?
     [ "$status" -gt 1 ] || rm -rf "$shards"
     exit "$status"
@@ -34,6 +33,22 @@ metadata: {name: labrys-hunt}
 spec:
   accessModes: [ReadWriteMany]
   resources: {requests: {storage: 20Gi}}
+---
+# The merge reads the status of its Job.
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: labrys-hunt}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: labrys-hunt-jobs}
+rules: [{apiGroups: [batch], resources: [jobs], verbs: [get]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: labrys-hunt-jobs}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: labrys-hunt-jobs}
+subjects: [{kind: ServiceAccount, name: labrys-hunt}]
 ---
 apiVersion: batch/v1
 kind: CronJob
@@ -48,11 +63,18 @@ spec:
       completions: 3
       parallelism: 3
       # A failed shard must not end the others, or the merge.
-      backoffLimitPerIndex: 0
+      backoffLimitPerIndex: 1
+      podFailurePolicy:
+        rules:
+          # An eviction is no failure of the shard.
+          - {action: Ignore, onPodConditions: [{type: DisruptionTarget}]}
+          # Repeating the merge would not change its verdict.
+          - {action: FailIndex, onExitCodes: {operator: In, values: [1, 2, 3, 4]}}
+      activeDeadlineSeconds: 72000
       template:
         spec:
           restartPolicy: Never
-          automountServiceAccountToken: false
+          serviceAccountName: labrys-hunt
           # This gives the pod a PID 1 that reaps the processes of killed nodes.
           shareProcessNamespace: true
           containers:
@@ -61,12 +83,12 @@ spec:
               image: localhost/labrys:dev
               imagePullPolicy: IfNotPresent
               command: [sh, /hunt/hunt.sh]
+              resources: {requests: {cpu: "2", memory: 4Gi}}
               env:
                 # A built-in system, or the path of a system file in the image.
                 - {name: SYSTEM, value: labrys-raft}
                 - {name: RUNS, value: "200"}
                 - {name: SHARDS, value: "2"}
-                - {name: MAX_WAIT_SECONDS, value: "21600"}
                 - name: JOB
                   valueFrom: {fieldRef: {fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"}}
                 - name: JOB_UID

@@ -1,4 +1,4 @@
-# A nightly suite on Kubernetes 1.29 or later. Each night is an indexed Job: every index but the last runs a shard, and the
+# A nightly suite on Kubernetes 1.31 or later. Each night is an indexed Job: every index but the last runs a shard, and the
 # last one merges them. The Job succeeds only if the whole suite passes.
 #
 #   kubectl apply -f nightly.yaml
@@ -22,13 +22,10 @@ data:
       shard=$((JOB_COMPLETION_INDEX + 1))
       mkdir -p "$shards/$shard"
       labrys suite run /suite/suite.yaml --shard "$shard/$SHARDS" --out "$shards/$shard" --history /results/nights --resume
-      # The merge decides the verdict.
-      exec touch "$shards/$shard/done"
+      # The merge decides the verdict. Any other exit code makes Kubernetes retry the shard.
+      exit $(($? > 4 ? 70 : 0))
     fi
-    # A shard that has not finished by the deadline fails the night.
-    deadline=$(($(date +%s) + MAX_WAIT_SECONDS))
-    while [ "$(ls "$shards"/*/done 2>/dev/null | wc -l)" -lt "$SHARDS" ] && [ "$(date +%s)" -lt "$deadline" ]; do sleep 2; done
-    labrys merge "$shards" --out /results/nights
+    labrys merge "$shards" --job "$JOB" --out /results/nights
     status=$?
     [ "$status" -gt 4 ] || rm -rf "$shards"
     exit "$status"
@@ -39,6 +36,22 @@ metadata: {name: labrys}
 spec:
   accessModes: [ReadWriteMany]
   resources: {requests: {storage: 20Gi}}
+---
+# The merge reads the status of its Job.
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: labrys}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: labrys-jobs}
+rules: [{apiGroups: [batch], resources: [jobs], verbs: [get]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: labrys-jobs}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: labrys-jobs}
+subjects: [{kind: ServiceAccount, name: labrys}]
 ---
 apiVersion: batch/v1
 kind: CronJob
@@ -53,11 +66,18 @@ spec:
       completions: 3
       parallelism: 3
       # A failed shard must not end the others, or the merge.
-      backoffLimitPerIndex: 0
+      backoffLimitPerIndex: 1
+      podFailurePolicy:
+        rules:
+          # An eviction is no failure of the shard.
+          - {action: Ignore, onPodConditions: [{type: DisruptionTarget}]}
+          # Repeating the merge would not change its verdict.
+          - {action: FailIndex, onExitCodes: {operator: In, values: [1, 2, 3, 4]}}
+      activeDeadlineSeconds: 72000
       template:
         spec:
           restartPolicy: Never
-          automountServiceAccountToken: false
+          serviceAccountName: labrys
           # This gives the pod a PID 1 that reaps the processes of killed nodes.
           shareProcessNamespace: true
           containers:
@@ -66,9 +86,9 @@ spec:
               image: localhost/labrys:dev
               imagePullPolicy: IfNotPresent
               command: [sh, /suite/night.sh]
+              resources: {requests: {cpu: "2", memory: 4Gi}}
               env:
                 - {name: SHARDS, value: "2"}
-                - {name: MAX_WAIT_SECONDS, value: "21600"}
                 - name: JOB
                   valueFrom: {fieldRef: {fieldPath: "metadata.labels['batch.kubernetes.io/job-name']"}}
               volumeMounts:

@@ -1,9 +1,9 @@
-# The permissions that Labrys needs to test the StatefulSet etcd, limited to its pods.
+# The permissions that Labrys needs to test the pods of a namespace.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata: {name: labrys}
 rules:
-  - {apiGroups: [apps], resources: [statefulsets], resourceNames: [etcd], verbs: [get]}
-  - {apiGroups: [""], resources: [pods, pods/log], resourceNames: [etcd-0, etcd-1, etcd-2], verbs: [get]}
-  - {apiGroups: [""], resources: [pods/portforward, pods/exec], resourceNames: [etcd-0, etcd-1, etcd-2], verbs: [create]}
-  - {apiGroups: [""], resources: [pods/ephemeralcontainers], resourceNames: [etcd-0, etcd-1, etcd-2], verbs: [patch]}
+  - {apiGroups: [""], resources: [pods], verbs: [get, list, delete]}
+  - {apiGroups: [""], resources: [pods/log], verbs: [get]}
+  - {apiGroups: [""], resources: [pods/portforward, pods/exec], verbs: [get, create]}
+  - {apiGroups: [""], resources: [pods/ephemeralcontainers], verbs: [patch]}

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Tests Labrys against etcd.yaml on a real Kubernetes cluster, with only the permissions of role.yaml.
 #
-#   test.sh [TEST...]   check, faults, stale_reads, replacement, runner_killed, host_pid; default: all
+#   test.sh [TEST...]   check, faults, deletion, stale_reads, replacement, runner_killed, host_pid; default: all
 #
 # Starts the cluster of cluster.sh and removes it afterwards, unless it is already up.
 # LABRYS is the command to test, and ROUNDS the number of times that the runner is killed (default: 10).
@@ -98,7 +98,7 @@ cluster_file() {
 name: staging
 system: etcd
 allow-faults: staging
-kubernetes: {context: local, namespace: db, statefulset: etcd, ${2:-image: "localhost/tools:dev"}}
+kubernetes: {context: local, namespace: db, selector: app=etcd, ${2:-image: "localhost/tools:dev"}}
 tls: {ca: ../secrets/ca.crt, cert: ../secrets/client.crt, key: ../secrets/client.key, server-name: etcd.db}
 $(printf '%s\n' "${@:3}")
 END
@@ -139,10 +139,10 @@ test_check() {
   cluster_file no-image 'image: "localhost/missing:dev"'
   labrys 0 no-image.log systems check no-image.yaml
   expect no-image.log '^cannot cut links.*localhost/missing:dev does not start'
-  grep -v ephemeralcontainers "$here/role.yaml" | sed 's|, pods/log||; s|, pods/exec||' | admin replace --filename - >/dev/null
+  grep -v ephemeralcontainers "$here/role.yaml" | sed '/pods.log/d; s|, pods/exec||' | admin replace --filename - >/dev/null
   labrys 0 no-rights.log systems check staging.yaml
   admin replace --filename "$here/role.yaml" >/dev/null
-  for permission in 'get pods/log' 'create pods/exec' 'patch pods/ephemeralcontainers'; do
+  for permission in 'get pods/log' 'get pods/exec' 'patch pods/ephemeralcontainers'; do
     expect no-rights.log "missing permission '$permission'"
   done
   expect no-rights.log '^cannot kill'
@@ -152,21 +152,34 @@ test_faults() {
   # Kubernetes delays the restart after the second kill.
   cat >faults.yaml <<END
 plan:
-  - {at: 12s, fault: "isolate:target=etcd-0", for: 12s}
-  - {at: 40s, when: healed, fault: "pause:target=etcd-2", for: 8s}
-  - {at: 60s, when: healed, fault: "kill:target=etcd-1", for: 1s}
-  - {at: 75s, when: healed, fault: "kill:target=etcd-1", for: 1s}
+  - {at: 12s, fault: "isolate:target=n1", for: 12s}
+  - {at: 40s, when: healed, fault: "pause:target=n3", for: 8s}
+  - {at: 60s, when: healed, fault: "kill:target=n2", for: 1s}
+  - {at: 75s, when: healed, fault: "kill:target=n2", for: 1s}
 END
   labrys 0 faults.log run staging.yaml --faults faults.yaml --time 100s --workload register --out runs/faults
   expect faults.log 'faults +verified: 1 isolate, 2 kill, 1 pause$'
-  (($(grep -c '"starting an etcd server"' runs/faults/*/nodes/etcd-1.log) >= 2)) || fail "the log lacks restarted containers"
+  (($(grep -c '"starting an etcd server"' runs/faults/*/nodes/n2.log) >= 2)) || fail "the log lacks restarted containers"
   ! grep 'received signal' runs/faults/*/nodes/*.log || fail "a kill was a graceful shutdown"
   replace etcd-1
 }
 
+test_deletion() {
+  local before
+  before=$(admin get pod etcd-1 --output 'jsonpath={.metadata.uid}')
+  cat >deletion.yaml <<END
+plan:
+  - {at: 4s, fault: "delete-pod:target=n2", for: 1s}
+  - {when: healed, fault: "isolate:target=leader", for: 12s}
+END
+  labrys 0 deletion.log run staging.yaml --faults deletion.yaml --time 90s --workload register
+  expect deletion.log 'faults +verified: 1 delete-pod, 1 isolate$'
+  [[ $(admin get pod etcd-1 --output 'jsonpath={.metadata.uid}') != "$before" ]] || fail "the pod was not replaced"
+}
+
 test_stale_reads() {
   cluster_file stale '' 'set: {reads: local}'
-  echo '2s..15s isolate:target=etcd-0' >stale.txt
+  echo '2s..15s isolate:target=n1' >stale.txt
   labrys 1 stale.log run stale.yaml --faults stale.txt --time 25s --workload register
   expect stale.log '^INVALID'
 }
@@ -174,16 +187,18 @@ test_stale_reads() {
 test_replacement() {
   local isolated
   isolated=$(pid etcd-0)
-  echo '1s..55s isolate:target=etcd-0' >replacement.txt
-  start_run staging.yaml replacement.txt replacement.log 70s
+  echo '1s..55s isolate:target=n1' >replacement.txt
+  cluster_file all '' 'allow-majority-loss: yes'
+  start_run all.yaml replacement.txt replacement.log 70s
   # A replacement during the injection would make it fail.
   await 120 sh -c 'grep -q IN_FORCE runs/replacement/*/history.jsonl'
   admin delete pod etcd-1 >/dev/null
   await 60 pid etcd-1
   await 30 is_cut "$isolated" "$(admin get pod etcd-1 --output 'jsonpath={.status.podIP}')"
   await 30 is_cut "$(pid etcd-1)"
-  wait "$runner" || fail "the run failed: $(tail -n 25 replacement.log)"
-  expect replacement.log 'the pod etcd-1 was replaced'
+  wait "$runner" || true
+  expect replacement.log '^INCONCLUSIVE'
+  expect replacement.log 'n2 exited'
   [[ -z $(rules "$isolated")$(rules "$(pid etcd-1)") ]] || fail "packet rules were left behind"
 }
 
@@ -193,7 +208,7 @@ is_healed() { ! is_paused "$1" && ! is_cut "$1" && ! is_cut "$2" && ! is_cut "$3
 test_runner_killed() {
   local round isolated paused killed sandbox start
   cluster_file all '' "heal-timeout: ${heal_timeout}s" 'allow-majority-loss: yes'
-  printf '%s\n' '0s.. isolate:target=etcd-0' '0s.. pause:target=etcd-1' '0s.. kill:target=etcd-2' >all.txt
+  printf '%s\n' '0s.. isolate:target=n1' '0s.. pause:target=n2' '0s.. kill:target=n3' >all.txt
   for round in $(seq "${ROUNDS:-10}"); do
     isolated=$(pid etcd-0) paused=$(pid etcd-1) killed=$(pid etcd-2)
     # PID 1 of the pod keeps its network namespace while etcd is down.
@@ -208,7 +223,6 @@ test_runner_killed() {
     await "$heal_timeout" is_healed "$paused" "$isolated" "$sandbox"
     echo "round $round: healed after $((SECONDS - start)) s"
     await_healthy
-    ! pgrep --full 'kubectl.*--namespace=db (port-forward|logs)' || fail "kubectl outlived the runner"
     labrys 0 "clean-$round.log" clean all.yaml
     replace etcd-2
   done
@@ -226,7 +240,7 @@ test_host_pid() {
   cat >host-pid-faults.yaml <<END
 plan:
   - {at: 4s, fault: "pause:target=leader", for: 10s}
-  - {at: 22s, when: healed, fault: "kill:target=etcd-1", for: 1s}
+  - {at: 22s, when: healed, fault: "kill:target=n2", for: 1s}
 END
   labrys 0 host-pid.log run host-pid.yaml --faults host-pid-faults.yaml --time 35s --workload register
   expect host-pid.log 'faults +verified: 1 kill, 1 pause$'
@@ -243,7 +257,7 @@ trap clean_up EXIT
 deploy >/dev/null
 await_healthy
 cluster_file staging
-(($#)) || set -- check faults stale_reads replacement runner_killed host_pid
+(($#)) || set -- check faults deletion stale_reads replacement runner_killed host_pid
 for test in "$@"; do
   "test_$test"
   echo "PASS: $test"

@@ -54,7 +54,7 @@ final class FaultTest {
           "disk-slow:target=all,delay=200ms",
           "corrupt:target=one,file=log,how=bit-flip",
           "corrupt:target=one,file=vote,how=truncate",
-          "wipe:target=minority",
+          "wipe:target=minority", "delete-pod:target=leader",
           "roll-back:target=n1",
           "transfer:target=one",
           "remove:target=minority",

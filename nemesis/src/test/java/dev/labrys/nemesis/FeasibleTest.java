@@ -70,13 +70,13 @@ final class FeasibleTest {
   }
 
   @Test
-  void killCapabilityAllowsOnlyKillAndStop() {
+  void aKillDoesNotStandInForAStop() {
     List<RandomFaults> all = RandomFaults.parse(RandomFaults.ALL);
 
     assertThat(Feasible.of(all, Capabilities.all()).unsupported()).isEmpty();
     assertThat(Feasible.of(all, Capabilities.none().with(Capability.KILL)).faults())
         .extracting(RandomFaults::name)
-        .containsExactly("kill", "stop");
+        .containsExactly("kill");
   }
 
   @Test

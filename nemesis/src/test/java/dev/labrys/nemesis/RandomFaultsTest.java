@@ -48,8 +48,7 @@ final class RandomFaultsTest {
         .containsAll(
             EnumSet.complementOf(
                 EnumSet.of(
-                    FaultKind.COMMAND,
-                    FaultKind.UPGRADE,
+                    FaultKind.COMMAND, FaultKind.DELETE_POD, FaultKind.UPGRADE,
                     FaultKind.DOWNGRADE,
                     FaultKind.CUT,
                     FaultKind.CRASH,
@@ -174,11 +173,11 @@ final class RandomFaultsTest {
   }
 
   @Test
-  void shortRunStillHasFault() {
+  void shortRunStillHasAFaultOfFullLength() {
     List<TimedFault> drawn =
         RandomFaults.draw(RandomFaults.parse("kill,pause"), new Seed(5)::stream, 0, SECOND / 2);
 
-    assertThat(drawn).singleElement().matches(each -> each.endNanos() < SECOND / 2);
+    assertThat(drawn).singleElement().matches(each -> each.startNanos() < SECOND / 2 && each.endNanos() - each.startNanos() >= SECOND);
   }
 
   @Test

@@ -37,9 +37,10 @@ final class UnreliableCluster
   private final Map<NodeId, Release> selected = new HashMap<>();
   private final Map<NodeId, Release> started = new HashMap<>();
   private boolean completesRemovals;
+private Constraints constraints;
 
   UnreliableCluster(Cluster cluster) {
-    this.cluster = cluster;
+    this.cluster = cluster; this.constraints = cluster.constraints();
   }
 
   /// Fails the next `count` operations.
@@ -55,6 +56,11 @@ final class UnreliableCluster
   void claimToCompleteRemovals() {
     completesRemovals = true;
   }
+
+/// Makes this a cluster that must keep its majority, like an existing one.
+void protectMajority() { constraints = new Constraints(nodes().size() / 2 + 1, Duration.ZERO, constraints.pollInterval()); }
+
+@Override public Constraints constraints() { return constraints; }
 
   @Override
   public boolean completesRemovals() {

@@ -44,7 +44,7 @@ final class CapabilitiesTest {
         .hasMessage("can't shift the wall clock of a node: libfaketime is not installed");
     assertThatThrownBy(() -> SOME.require(Capability.FILL_DISK))
         .isInstanceOf(UnsupportedOperationException.class)
-        .hasMessageContaining("this kind of cluster");
+        .hasMessageContaining("this needs nodes that Labrys starts as root");
   }
 
   @Test

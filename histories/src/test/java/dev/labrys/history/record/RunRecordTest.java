@@ -61,7 +61,7 @@ final class RunRecordTest {
           new Entry.FaultChanged(1, FaultPhase.HEALED, Optional.empty(), "late"),
           new Entry.ProcessChanged("n1", NodeState.STOPPED),
           new Entry.LinksUsed(List.of("n1>n2")),
-          new Entry.TriggerFired("n1"),
+          new Entry.FaultNested(2), new Entry.ValueRecorded("size", Value.of(3)), new Entry.StopTimedOut("n1"), new Entry.HostLost("it is off"), new Entry.TriggerFired("n1"),
           new Entry.ChangesLost("n1"),
           new Entry.CrashedAfter("n1", "a write to log", "", true),
           new Entry.CrashPointsSeen(List.of("the creation of log")),

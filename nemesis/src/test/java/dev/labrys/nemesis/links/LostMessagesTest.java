@@ -40,7 +40,7 @@ final class LostMessagesTest {
   }
 
   private static LinkProxies links(ToxiproxyServer server, String framing) throws IOException {
-    return LinkProxies.at(new Address(LOOPBACK, server.address().getPort()), "test")
+    return LinkProxies.in(server.toxiproxy(), "test")
         .withFraming(framing);
   }
 
@@ -120,44 +120,15 @@ final class LostMessagesTest {
           .hasMessageContaining("framing was invalid");
       LinkProxies dumb = LinkProxies.at(new Address(LOOPBACK, server.address().getPort()), "other");
       assertThat(dumb.add(Capabilities.none()).unsupportedReason(Capability.DROP_MESSAGES))
-          .contains("the framing of peer messages is unknown");
+          .contains("this needs the field 'framing' in the system file");
     }
   }
 
-  /// This server responds like the original Toxiproxy.
-  @Test
-  void originalServerHasNoMessageFaults() throws IOException {
-    HttpServer foreign =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    foreign.createContext(
-        "/",
-        exchange -> {
-          String path = exchange.getRequestURI().getPath();
-          String method = exchange.getRequestMethod();
-          int status = path.endsWith("/toxics") ? 400 : method.equals("POST") ? 201 : 200;
-          String body =
-              status == 400
-                  ? "{\"error\":\"invalid toxic type\",\"status\":400}"
-                  : "{\"name\":\"p\",\"listen\":\"\",\"upstream\":\"\",\"enabled\":true}";
-          byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-          boolean isDelete = method.equals("DELETE");
-          exchange.sendResponseHeaders(isDelete ? 204 : status, isDelete ? -1 : bytes.length);
-          if (!isDelete) {
-            exchange.getResponseBody().write(bytes);
-          }
-          exchange.close();
-        });
-    foreign.start();
-    try (LinkProxies links =
-        LinkProxies.at(new Address(LOOPBACK, foreign.getAddress().getPort()), "test")
-            .withFraming("labrys")) {
-      Capabilities capabilities = links.add(Capabilities.none());
+@Test void externalServerHasNoMessageFaults() throws IOException {
+try (ToxiproxyServer server = ours(); LinkProxies links = LinkProxies.at(new Address(LOOPBACK, server.address().getPort()), "test").withFraming("labrys")) {
+Capabilities capabilities = links.add(Capabilities.none());
 
-      assertThat(capabilities.has(Capability.CUT_LINKS)).isTrue();
-      assertThat(capabilities.unsupportedReason(Capability.DROP_MESSAGES))
-          .contains("message faults require the Toxiproxy built into Labrys");
-    } finally {
-      foreign.stop(0);
-    }
-  }
+assertThat(capabilities.has(Capability.CUT_LINKS)).isTrue();
+assertThat(capabilities.unsupportedReason(Capability.DROP_MESSAGES)).contains("message faults require the Toxiproxy built into Labrys");
+}}
 }

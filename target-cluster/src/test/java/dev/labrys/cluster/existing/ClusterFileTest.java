@@ -76,7 +76,7 @@ final class ClusterFileTest {
                 .orElseThrow()
                 .selectors())
         .containsOnlyKeys("broker", "controller");
-    assertThatThrownBy(() -> ClusterFile.parse(FILE, text.formatted("''")))
+    assertThatThrownBy(() -> ClusterFile.parse(FILE, text.formatted("{}")))
         .hasMessageContaining("expected labels");
   }
 

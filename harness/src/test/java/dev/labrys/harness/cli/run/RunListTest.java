@@ -7,6 +7,7 @@ import dev.labrys.cluster.machine.MachineConditions;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.nemesis.FaultKind;
 import java.nio.file.Path;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,7 @@ final class RunListTest {
   }
 
   @Test
-  void explainsMachineDependentFaults() {
+  void explainsMachineDependentFaults() throws IOException {
     Optional<String> reason =
         MachineConditions.probe().unsupportedReason(Capability.LOSE_UNSYNCED_WRITES);
 
