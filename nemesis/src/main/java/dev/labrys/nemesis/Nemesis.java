@@ -144,111 +144,44 @@ public final class Nemesis {
     if (played.isPresent()) {
       throw new IllegalStateException("a nemesis plays only one plan");
     }
-    played = Optional.of(new PlanRun(plan, seed, new ClusterEnvironment(operations, onDone)));
+    PlanEnvironment environment =
+        new ClusterEnvironment(this, cluster, nodes, timeline, clock, operations, onDone);
+    played = Optional.of(new PlanRun(plan, seed, environment));
     // Find out whether the nodes report their status before any fault makes them unresponsive.
     timeline.perform("probe status", Reconciler.TIMEOUT, leaders::find, _ -> {});
 
     played.get().begin();
   }
 
-  /// Plays a plan on the cluster.
-  private final class ClusterEnvironment implements PlanEnvironment {
-    private final LongSupplier operations;
-    private final Runnable onDone;
-
-    ClusterEnvironment(LongSupplier operations, Runnable onDone) {
-      this.operations = operations;
-      this.onDone = onDone;
+  /// Begins a fault of the plan, and returns its ID.
+  ///
+  /// @param plannedNanos the time on the timeline for which it was planned
+  int beginPlanned(Fault fault, long plannedNanos) {
+    int entry = newEntry();
+    if (fault.has(FaultEffect.CHANGES_VERSION)) {
+      awaited.put(entry, _ -> {});
     }
+    durations.begin(entry, fault, plannedNanos);
+    start(entry, fault);
+    return entry;
+  }
 
-    @Override
-    public long nowNanos() {
-      return clock.nowNanos();
-    }
+  void endPlanned(int entry) {
+    durations.end(entry, () -> beginHealing(entry));
+  }
 
-    @Override
-    public void at(long timeNanos, Runnable task) {
-      clock.at(
-          timeNanos,
-          () -> false,
-          () -> {
-            if (!isOver) {
-              task.run();
-            }
-          });
-    }
-
-    @Override
-    public boolean allowsOverlap() {
-      return !guard.isActive();
-    }
-
-    @Override
-    public void whenReady(Runnable task) {
-      Nemesis.this.whenReady(task);
-    }
-
-    @Override
-    public int begin(Fault fault, long plannedNanos) {
-      int entry = newEntry();
-      if (fault.has(FaultEffect.CHANGES_VERSION)) {
-        awaited.put(entry, _ -> {});
-      }
-      durations.begin(entry, fault, clock.toTimeline(plannedNanos));
-      start(entry, fault);
-      return entry;
-    }
-
-    @Override
-    public void end(int number) {
-      durations.end(number, () -> beginHealing(number));
-    }
-
-    @Override
-    public void afterRollout(int number, Runnable task) {
-      if (awaited.replace(number, _ -> task.run()) == null) {
-        task.run();
-      }
-    }
-
-    @Override
-    public Watch watch(Condition condition) {
-      if (condition.kind() == Condition.Kind.HEALED) {
-        return (_, onResult) ->
-            clock.at(nowNanos(), () -> !isOver && isHealing(), () -> onResult.accept(true));
-      }
-      if (condition.kind() == Condition.Kind.STEP
-          && cluster.capabilities().has(Capability.OBSERVE_STEPS)) {
-        return new StepWatcher(condition, cluster, this, recorder);
-      }
-      Watch watch =
-          new ConditionWatcher(condition, cluster, nodes, timeline, operations, () -> isOver);
-      return (deadlineNanos, onResult) ->
-          watch.await(
-              clock.toTimeline(deadlineNanos),
-              isMet -> {
-                if (isMet) {
-                  recorder.accept(new Entry.ConditionMet(condition.toString()));
-                }
-                onResult.accept(isMet);
-              });
-    }
-
-    @Override
-    public void skip(Plan.Step step, String reason) {
-      for (Fault fault : new Plan(List.of(step), Plan.Ending.DEFAULT).faults()) {
-        report(newEntry(), FaultPhase.MISSED, fault, reason);
-      }
-    }
-
-    @Override
-    public void over() {
-      onDone.run();
+  void afterRollout(int entry, Runnable task) {
+    if (awaited.replace(entry, _ -> task.run()) == null) {
+      task.run();
     }
   }
 
+  boolean isOver() {
+    return isOver;
+  }
+
   /// Holds the plan until a cluster that must keep its majority has recovered from earlier faults.
-  private void whenReady(Runnable task) {
+  void whenReady(Runnable task) {
     if (guard.isActive()) {
       long deadline = timeline.nowNanos() + guard.maxWaitNanos();
       clock.at(
@@ -262,7 +195,7 @@ public final class Nemesis {
 
   /// Returns whether any fault is still being healed. Membership changes don't count, because they
   /// may need later steps of the plan to complete.
-  private boolean isHealing() {
+  boolean isHealing() {
     return durations.isDelaying()
         || (guard.isActive() && commands.isBusy())
         || healing.values().stream().anyMatch(each -> !each.fault().changesMembers());

@@ -4,10 +4,6 @@ import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.RecordedFault;
-import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,7 +40,6 @@ public record Plan(List<Step> steps, Ending ending) {
 
   static final int MAX_STEPS = 10 * MAX_FAULTS;
 
-  private static final long MAX_FILE_BYTES = 16 << 20;
   private static final Pattern PATH = Pattern.compile("[^:,]*[./]");
   private static final Pattern YAML = Pattern.compile("^[\\h{\"]*plan[\\h\"]*:", Pattern.MULTILINE);
 
@@ -101,22 +96,6 @@ public record Plan(List<Step> steps, Ending ending) {
   /// slashes, but its name does not.
   public static boolean isPath(String faults) {
     return PATH.matcher(faults).lookingAt();
-  }
-
-  /// Reads the file of a plan.
-  ///
-  /// @param election see [#parse(String, Duration)]
-  /// @throws InvalidInputException if it is not a valid plan
-  public static Plan read(Path file, Duration election) throws IOException {
-    if (Files.exists(file) && (!Files.isRegularFile(file) || Files.size(file) > MAX_FILE_BYTES)) {
-      throw new InvalidInputException(
-          file.getFileName() + " is not a file, or is too large for a plan");
-    }
-    try {
-      return parse(Files.readString(file), election);
-    } catch (CharacterCodingException e) {
-      throw new InvalidInputException(file.getFileName() + " is not UTF-8 text", e);
-    }
   }
 
   /// Parses a plan for a system with an election timeout of at most two seconds.
@@ -284,7 +263,7 @@ public record Plan(List<Step> steps, Ending ending) {
 
     static final String UNTIL_RECOVERED_TEXT = "until-recovered";
 
-    static final Ending DEFAULT = new Ending(NEVER, List.of(), 0);
+    public static final Ending DEFAULT = new Ending(NEVER, List.of(), 0);
 
     private static final Ending OPEN = new Ending(-1, List.of(), 0);
 

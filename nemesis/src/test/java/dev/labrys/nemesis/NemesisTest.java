@@ -132,16 +132,29 @@ final class NemesisTest {
     assertThat(incidents).extracting(Incident::entry).contains(0L, 1L).isSorted();
   }
 
-@ParameterizedTest
-@CsvSource({"kill:target=n1, pause:target=n1", "isolate:target=n1, cut:links=n1<>n2"})
-void aFaultThatAnotherHidesIsNotInForceBeforeThatOne(String first, String second) {
-new Nemesis(cluster, cluster.nodes(), new SlowTimeline(new SimTimeline(simulation)), new Seed(8).stream("nemesis"), recorded::add, incidents::add)
-.play(Plan.parse("1s..30s %s\n2s..30s %s".formatted(first, second)), new Seed(1), () -> 0, () -> {});
+  @ParameterizedTest
+  @CsvSource({"kill:target=n1, pause:target=n1", "isolate:target=n1, cut:links=n1<>n2"})
+  void aFaultThatAnotherHidesIsNotInForceBeforeThatOne(String first, String second) {
+    new Nemesis(
+            cluster,
+            cluster.nodes(),
+            new SlowTimeline(new SimTimeline(simulation)),
+            new Seed(8).stream("nemesis"),
+            recorded::add,
+            incidents::add)
+        .play(
+            Plan.parse("1s..30s %s\n2s..30s %s".formatted(first, second)),
+            new Seed(1),
+            () -> 0,
+            () -> {});
 
-simulation.run(20 * SECOND);
+    simulation.run(20 * SECOND);
 
-assertThat(incidents).filteredOn(incident -> incident.phase() == FaultPhase.IN_FORCE).hasSize(2).allMatch(incident -> incident.timeNanos() >= 9 * SECOND);
-}
+    assertThat(incidents)
+        .filteredOn(incident -> incident.phase() == FaultPhase.IN_FORCE)
+        .hasSize(2)
+        .allMatch(incident -> incident.timeNanos() >= 9 * SECOND);
+  }
 
   @Test
   void faultsDoNotPileUpBehindASlowRestart() {

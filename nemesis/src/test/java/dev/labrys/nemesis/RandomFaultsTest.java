@@ -48,7 +48,9 @@ final class RandomFaultsTest {
         .containsAll(
             EnumSet.complementOf(
                 EnumSet.of(
-                    FaultKind.COMMAND, FaultKind.DELETE_POD, FaultKind.UPGRADE,
+                    FaultKind.COMMAND,
+                    FaultKind.DELETE_POD,
+                    FaultKind.UPGRADE,
                     FaultKind.DOWNGRADE,
                     FaultKind.CUT,
                     FaultKind.CRASH,
@@ -177,7 +179,10 @@ final class RandomFaultsTest {
     List<TimedFault> drawn =
         RandomFaults.draw(RandomFaults.parse("kill,pause"), new Seed(5)::stream, 0, SECOND / 2);
 
-    assertThat(drawn).singleElement().matches(each -> each.startNanos() < SECOND / 2 && each.endNanos() - each.startNanos() >= SECOND);
+    assertThat(drawn)
+        .singleElement()
+        .matches(each ->
+            each.startNanos() < SECOND / 2 && each.endNanos() - each.startNanos() >= SECOND);
   }
 
   @Test

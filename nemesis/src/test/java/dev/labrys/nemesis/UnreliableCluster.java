@@ -37,10 +37,11 @@ final class UnreliableCluster
   private final Map<NodeId, Release> selected = new HashMap<>();
   private final Map<NodeId, Release> started = new HashMap<>();
   private boolean completesRemovals;
-private Constraints constraints;
+  private Constraints constraints;
 
   UnreliableCluster(Cluster cluster) {
-    this.cluster = cluster; this.constraints = cluster.constraints();
+    this.cluster = cluster;
+    this.constraints = cluster.constraints();
   }
 
   /// Fails the next `count` operations.
@@ -57,10 +58,16 @@ private Constraints constraints;
     completesRemovals = true;
   }
 
-/// Makes this a cluster that must keep its majority, like an existing one.
-void protectMajority() { constraints = new Constraints(nodes().size() / 2 + 1, Duration.ZERO, constraints.pollInterval()); }
+  /// Makes this a cluster that must keep its majority, like an existing one.
+  void protectMajority() {
+    constraints =
+        new Constraints(nodes().size() / 2 + 1, Duration.ZERO, constraints.pollInterval());
+  }
 
-@Override public Constraints constraints() { return constraints; }
+  @Override
+  public Constraints constraints() {
+    return constraints;
+  }
 
   @Override
   public boolean completesRemovals() {

@@ -255,7 +255,8 @@ public record Runbook(
         .probed(
             Capability.RUN_COMMANDS,
             Optional.of(
-                    "this needs 'commands' in the system file that apply to these settings, or a NodeFault in --java")
+                    "this needs 'commands' in the system file that apply to these settings, or a"
+                        + " NodeFault in --java")
                 .filter(_ -> commands.isEmpty()))
         .probed(
             Capability.CHANGE_VERSIONS,

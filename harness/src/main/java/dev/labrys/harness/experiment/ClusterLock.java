@@ -47,7 +47,8 @@ record ClusterLock(Client client, Value owner) implements Closeable {
       }
       if (isHeld(previous)) {
         throw new IOException(
-            "another run is testing this cluster; if it has finished, `labrys clean --all FILE` releases its claim");
+            "another run is testing this cluster; if it has finished, `labrys clean --all FILE`"
+                + " releases its claim");
       }
       Reply reply = replace(previous, owner);
       if (!(reply.outcome() instanceof Outcome.Ok)) {

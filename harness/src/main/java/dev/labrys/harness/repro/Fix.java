@@ -1,7 +1,7 @@
 package dev.labrys.harness.repro;
 
 import dev.labrys.cluster.Settings;
-import dev.labrys.nemesis.SleepStall;
+import dev.labrys.nemesis.liveness.SleepStall;
 import java.time.Duration;
 import java.util.List;
 

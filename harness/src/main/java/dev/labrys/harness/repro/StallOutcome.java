@@ -32,7 +32,7 @@ public sealed interface StallOutcome {
   /// The run does not show what a new leader does with a pending entry.
   record Untested(String reason) implements StallOutcome {}
 
-  /// Determines the outcome of a run of [dev.labrys.nemesis.SleepStall].
+  /// Determines the outcome of a run of [dev.labrys.nemesis.liveness.SleepStall].
   static StallOutcome of(StallTimeline timeline) {
     if (!timeline.isComplete()) {
       return new Untested("not all faults were injected and healed");

@@ -12,7 +12,7 @@ import dev.labrys.harness.report.StallPage;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Tolerance;
-import dev.labrys.nemesis.SleepStall;
+import dev.labrys.nemesis.liveness.SleepStall;
 import java.io.IOException;
 import java.util.List;
 

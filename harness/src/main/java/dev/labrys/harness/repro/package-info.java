@@ -1,4 +1,4 @@
-/// Runs the plan of [dev.labrys.nemesis.SleepStall], and explains what the cluster did.
+/// Runs the plan of [dev.labrys.nemesis.liveness.SleepStall], and explains what the cluster did.
 @NullMarked
 package dev.labrys.harness.repro;
 

@@ -6,7 +6,7 @@ import static dev.labrys.nemesis.Target.Role.ALL;
 import dev.labrys.cluster.Client;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.history.record.Tolerance;
-import dev.labrys.nemesis.SleepStall;
+import dev.labrys.nemesis.liveness.SleepStall;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

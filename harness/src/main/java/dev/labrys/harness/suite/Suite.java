@@ -13,6 +13,7 @@ import dev.labrys.harness.campaign.Shard;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.ClusterSelection;
 import dev.labrys.harness.experiment.spec.KnownFinding;
+import dev.labrys.harness.experiment.spec.PlanFile;
 import dev.labrys.harness.experiment.spec.SupportedWorkloads;
 import dev.labrys.harness.results.Origin;
 import dev.labrys.harness.results.Part;
@@ -363,7 +364,7 @@ public record Suite(
       return new Cell.Mix(workload, faults);
     }
     try {
-      Plan plan = Plan.read(target.directory().resolve(faults), election);
+      Plan plan = PlanFile.read(target.directory(), faults, election);
       InvalidInputException.require(!plan.equals(Plan.NONE), "it contains no faults");
       return new Cell.Mix(workload, faults, Optional.of(plan));
     } catch (IOException e) {

@@ -43,7 +43,7 @@ final class CommandReferenceTest {
                 .filter(option -> !option.hidden())
                 .map(OptionSpec::longestName)
                 .distinct())
-        .hasSizeLessThanOrEqualTo(51);
+        .hasSizeLessThanOrEqualTo(53);
   }
 
   @Test

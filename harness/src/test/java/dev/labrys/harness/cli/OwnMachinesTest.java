@@ -168,7 +168,9 @@ final class OwnMachinesTest {
               hosts,
               "etcd",
               "admin",
-              "1s..50s disk-stall:target=n1\n1s..50s pause:target=n3\n3s..50s isolate:target=n2,direction=both",
+              "1s..50s disk-stall:target=n1\n"
+                  + "1s..50s pause:target=n3\n"
+                  + "3s..50s isolate:target=n2,direction=both",
               "--links",
               "kernel",
               "--time",

@@ -10,7 +10,7 @@ import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.Experiment.NemesisPlan;
-import dev.labrys.nemesis.SleepStall;
+import dev.labrys.nemesis.liveness.SleepStall;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;

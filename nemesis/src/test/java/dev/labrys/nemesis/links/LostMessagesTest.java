@@ -3,7 +3,6 @@ package dev.labrys.nemesis.links;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.net.httpserver.HttpServer;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
@@ -18,7 +17,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -40,8 +38,7 @@ final class LostMessagesTest {
   }
 
   private static LinkProxies links(ToxiproxyServer server, String framing) throws IOException {
-    return LinkProxies.in(server.toxiproxy(), "test")
-        .withFraming(framing);
+    return LinkProxies.in(server.toxiproxy(), "test").withFraming(framing);
   }
 
   private static Map<DirectedLink, LinkState> unreliable(
@@ -124,11 +121,17 @@ final class LostMessagesTest {
     }
   }
 
-@Test void externalServerHasNoMessageFaults() throws IOException {
-try (ToxiproxyServer server = ours(); LinkProxies links = LinkProxies.at(new Address(LOOPBACK, server.address().getPort()), "test").withFraming("labrys")) {
-Capabilities capabilities = links.add(Capabilities.none());
+  @Test
+  void externalServerHasNoMessageFaults() throws IOException {
+    try (ToxiproxyServer server = ours();
+        LinkProxies links =
+            LinkProxies.at(new Address(LOOPBACK, server.address().getPort()), "test")
+                .withFraming("labrys")) {
+      Capabilities capabilities = links.add(Capabilities.none());
 
-assertThat(capabilities.has(Capability.CUT_LINKS)).isTrue();
-assertThat(capabilities.unsupportedReason(Capability.DROP_MESSAGES)).contains("message faults require the Toxiproxy built into Labrys");
-}}
+      assertThat(capabilities.has(Capability.CUT_LINKS)).isTrue();
+      assertThat(capabilities.unsupportedReason(Capability.DROP_MESSAGES))
+          .contains("message faults require the Toxiproxy built into Labrys");
+    }
+  }
 }

@@ -343,7 +343,8 @@ public record ClusterFile(
     Path folder = Path.of(YamlFields.text(yaml)).normalize();
     if (!folder.isAbsolute() || folder.getNameCount() < 2) {
       throw yaml.error(
-          "expected the absolute path of a directory that only the node uses, such as /var/lib/etcd");
+          "expected the absolute path of a directory that only the node uses, such as"
+              + " /var/lib/etcd");
     }
     return folder.toString();
   }

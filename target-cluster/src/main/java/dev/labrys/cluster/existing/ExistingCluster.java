@@ -118,7 +118,8 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
         .probed(
             NEED_OWN_NODES,
             Optional.of(
-                "this needs nodes that Labrys starts: use a system file, with --hosts for your machines"));
+                "this needs nodes that Labrys starts: use a system file, with --hosts for your"
+                    + " machines"));
   }
 
   private static Optional<String> problem(List<Capabilities> all, Capability capability) {
@@ -226,7 +227,8 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
       if (!(command.undo().get() instanceof Runbook.CommandLine undo)
           || node.commandLease().isEmpty()) {
         throw new IOException(
-            "it could not be undone if Labrys died: that needs a command line, and a node with a 'shell'");
+            "it could not be undone if Labrys died: that needs a command line, and a node with a"
+                + " 'shell'");
       }
       HostLease lease = node.commandLease().get();
       String name = "command " + commandCount.incrementAndGet();

@@ -8,8 +8,8 @@ import dev.labrys.cluster.existing.ClusterFile.Consent;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.Leftovers;
+import dev.labrys.cluster.host.LocalHost;
 import dev.labrys.cluster.host.RemoteShell;
-import dev.labrys.cluster.host.ShellHost;
 import dev.labrys.cluster.machine.KernelLinks;
 import dev.labrys.cluster.watch.NodeLog;
 import java.io.Closeable;
@@ -42,7 +42,7 @@ public final class ShellNodes implements ExistingNodes {
 
   private ShellNodes(ClusterFile file, Function<HostLease, Links> proxies) {
     this.file = file;
-    this.local = new HostLease(ShellHost.LOCAL, LEASES, file.name(), file.healTimeout());
+    this.local = new HostLease(LocalHost.INSTANCE, LEASES, file.name(), file.healTimeout());
     this.proxies = proxies;
     this.watchers =
         Executors.newScheduledThreadPool(

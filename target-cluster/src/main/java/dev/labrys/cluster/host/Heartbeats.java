@@ -83,7 +83,7 @@ final class Heartbeats {
   }
 
   private synchronized boolean isWorthSending() {
-    if (hasAnswered && sent.size() >= MAX_UNANSWERED && host != ShellHost.LOCAL) {
+    if (hasAnswered && sent.size() >= MAX_UNANSWERED && !host.isLocal()) {
       lose("it has not answered for " + Durations.format(INTERVAL.toNanos() * MAX_UNANSWERED));
     }
     if (hasAnswered

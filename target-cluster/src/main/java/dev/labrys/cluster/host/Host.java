@@ -17,6 +17,11 @@ public interface Host extends Closeable {
   /// Returns the name by which messages refer to this host.
   String name();
 
+  /// Returns whether this is the machine on which Labrys runs.
+  default boolean isLocal() {
+    return false;
+  }
+
   /// Starts a command. The caller must end it.
   Process start(List<String> command) throws IOException;
 

@@ -58,7 +58,7 @@ public final class HostLease implements Closeable {
   /// Returns a lease on this machine. It ends only with this process, which may be suspended for
   /// long.
   public static HostLease local() {
-    return new HostLease(ShellHost.LOCAL, localParent(), LOCAL_LABEL, Duration.ofDays(365));
+    return new HostLease(LocalHost.INSTANCE, localParent(), LOCAL_LABEL, Duration.ofDays(365));
   }
 
   private static Path localParent() {
@@ -196,7 +196,7 @@ public final class HostLease implements Closeable {
 
   /// Returns the [local][#local] leases that runs have left.
   public static Leftovers localLeftovers() {
-    return leftovers(ShellHost.LOCAL, localParent(), LOCAL_LABEL);
+    return leftovers(LocalHost.INSTANCE, localParent(), LOCAL_LABEL);
   }
 
   /// Returns this user's leases with a label in a folder of a host. One that is still held by a

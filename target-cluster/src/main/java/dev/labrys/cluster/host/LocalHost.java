@@ -2,11 +2,20 @@ package dev.labrys.cluster.host;
 
 import java.util.List;
 
-/// This machine.
-record LocalHost() implements ShellHost {
+/// This machine. Labrys never gains privileges on it.
+public final class LocalHost implements ShellHost {
+  public static final LocalHost INSTANCE = new LocalHost();
+
+  private LocalHost() {}
+
   @Override
   public String name() {
     return "this machine";
+  }
+
+  @Override
+  public boolean isLocal() {
+    return true;
   }
 
   @Override

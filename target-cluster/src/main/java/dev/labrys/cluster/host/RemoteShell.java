@@ -71,7 +71,7 @@ public final class RemoteShell implements ShellHost {
   public ProcessBuilder builder(List<String> command) {
     List<String> words = new ArrayList<>(prefix);
     words.add("exec " + ShellWords.join(command));
-    return LOCAL.builder(words);
+    return LocalHost.INSTANCE.builder(words);
   }
 
   @Override

@@ -6,8 +6,6 @@ import java.util.List;
 /// A host that is reached through a local process, whose output can therefore go straight to a
 /// file.
 public interface ShellHost extends Host {
-  /// This machine. Labrys never gains privileges on it.
-  ShellHost LOCAL = new LocalHost();
 
   /// Returns the builder of the local process for a command.
   ProcessBuilder builder(List<String> command);

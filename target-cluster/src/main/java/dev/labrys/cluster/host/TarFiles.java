@@ -46,7 +46,7 @@ final class TarFiles {
               return FileVisitResult.CONTINUE;
             }
 
-            /// Skips a loop of links, and what this user could not use on this machine either.
+            // Skips a loop of links, and what this user could not use on this machine either.
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException failure) {
               return FileVisitResult.CONTINUE;

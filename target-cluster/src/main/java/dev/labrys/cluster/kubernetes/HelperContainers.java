@@ -105,7 +105,8 @@ final class HelperContainers implements Closeable {
     }
     if (!pod.selection().useHostPid()) {
       throw new IOException(
-          "this needs 'shareProcessNamespace: true' in the pod template, or 'host-pid: yes' under 'kubernetes'");
+          "this needs 'shareProcessNamespace: true' in the pod template, or 'host-pid: yes' under"
+              + " 'kubernetes'");
     }
     if (hostPid.isEmpty()) {
       String name = PREFIX + pod.uid();

@@ -81,7 +81,7 @@ record KubernetesApi(KubernetesClient client, String namespace) implements Close
         .sorted(
             Comparator.comparing(
                 pod -> pod.getMetadata().getName(),
-                Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder())))
+                Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder())))
         .toList();
   }
 

@@ -136,8 +136,8 @@ public final class Pods implements ExistingNodes {
                     listener.ifPresent(each -> each.stalled(host, startNanos, nanos));
                   }
 
-                  /// The lease of a pod ends when the pod is deleted, which is reported as an exit
-                  /// of its node.
+                  // The lease of a pod ends when the pod is deleted, which is reported as an exit
+                  // of its node.
                   @Override
                   public void lost(long sinceNanos, String reason) {
                     threads.execute(() -> {

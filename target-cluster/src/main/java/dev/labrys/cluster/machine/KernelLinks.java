@@ -12,7 +12,7 @@ import dev.labrys.cluster.Party;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.Host;
 import dev.labrys.cluster.host.HostLease;
-import dev.labrys.cluster.host.ShellHost;
+import dev.labrys.cluster.host.LocalHost;
 import dev.labrys.history.Seed;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ public final class KernelLinks implements Links {
 
   /// Probes the capabilities of links on a local bridge.
   public static Capabilities probe() {
-    Optional<String> problem = PacketFilter.dropProblem(ShellHost.LOCAL);
+    Optional<String> problem = PacketFilter.dropProblem(LocalHost.INSTANCE);
     return capabilities(problem, problem, problem);
   }
 
@@ -206,7 +206,7 @@ public final class KernelLinks implements Links {
       capabilities.require(
           state instanceof LinkState.Unreliable ? Capability.DROP_MESSAGES : Capability.CUT_LINKS);
       if (state == LinkState.Blocked.HELD
-          && desired.get(new DirectedLink(link.to(), link.from())) != state) {
+          && !state.equals(desired.get(new DirectedLink(link.to(), link.from())))) {
         throw new UnsupportedOperationException(ONE_WAY_REASON);
       }
     });

@@ -34,7 +34,6 @@ import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +72,6 @@ public abstract class MachineCluster<N extends MachineNode>
   /// [Program#ports].
   protected static final int FIRST_PORT = 7001;
 
-  private static final String CLIENT_LINK_PREFIX = "127.77.0.";
   private static final long POLL_MILLIS = 5;
 
   protected final ClusterOptions options;
@@ -82,9 +80,6 @@ public abstract class MachineCluster<N extends MachineNode>
   private final NodeTable<N> table = new NodeTable<>();
   private final Rejoins rejoins;
   private final Function<NodeId, NodeHome> homes;
-
-  /// The address to which the sender of each link connects.
-  private final Map<DirectedLink, Address> routes = new HashMap<>();
 
   /// The release that each node runs from its next start, if it has been changed.
   private final Map<NodeId, Release> selected = new ConcurrentHashMap<>();
@@ -159,41 +154,13 @@ public abstract class MachineCluster<N extends MachineNode>
   /// @param host the address at which a node reaches this machine
   protected final void connect(Function<NodeId, String> host) throws IOException {
     connectClients();
-    for (NodeId to : nodes()) {
-      for (NodeId from : nodes()) {
-        if (!from.equals(to)) {
-          route(new Party.Member(from), to, Program.PEER_PORT, host.apply(from));
-        }
-      }
-    }
+    table.connectPeers(options.links(), host);
   }
 
   /// Builds the links from clients to the nodes.
   protected final void connectClients() throws IOException {
-    for (NodeId node : nodes()) {
-      routes.put(DirectedLink.toNode(node), clientLink(node));
-    }
-  }
-
-  /// Clients of the peer port may learn the names of nodes. Their link then has the same port as
-  /// the node, on an address of its own, to which they can resolve that name.
-  private Address clientLink(NodeId node) throws IOException {
-    Address upstream = directAddress(node, Program.CLIENT_PORT);
-    return usesHostNames() && program.clientPort().equals(Program.PEER_PORT)
-        ? options
-            .links()
-            .between(
-                new Party.Clients(),
-                node,
-                upstream,
-                CLIENT_LINK_PREFIX + (nodes().indexOf(node) + 1),
-                listenAddress(node, Program.PEER_PORT).port())
-        : options.links().between(new Party.Clients(), node, upstream, LOOPBACK);
-  }
-
-  private void route(Party from, NodeId to, String port, String host) throws IOException {
-    Address address = options.links().between(from, to, directAddress(to, port), host);
-    routes.put(new DirectedLink(from, new Party.Member(to)), address);
+    table.connectClients(
+        options.links(), usesHostNames() && program.clientPort().equals(Program.PEER_PORT));
   }
 
   /// Returns the command that starts a node, prepared for faults.
@@ -435,10 +402,7 @@ public abstract class MachineCluster<N extends MachineNode>
 
   @Override
   public Address address(NodeId node, Party viewer) {
-    node(node);
-    DirectedLink link = new DirectedLink(viewer, new Party.Member(node));
-    return Optional.ofNullable(routes.get(link))
-        .orElseThrow(() -> new IllegalArgumentException("there is no link " + link));
+    return table.route(viewer, node);
   }
 
   /// Returns the address at which this process reaches a port of `node` without a proxy. The peer

@@ -13,7 +13,6 @@ import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.HostLease;
-import dev.labrys.cluster.host.ShellHost;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
 import java.io.Closeable;
@@ -227,7 +226,7 @@ public final class MachineConditions implements Closeable {
   /// Reports the stalls and the loss of the hosts to `listener`.
   public void watchHosts(Cluster.HostListener listener) {
     leases.stream()
-        .filter(lease -> lease.host() != ShellHost.LOCAL)
+        .filter(lease -> !lease.host().isLocal())
         .forEach(lease -> lease.watch(listener));
   }
 

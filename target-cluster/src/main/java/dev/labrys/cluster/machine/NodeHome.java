@@ -1,7 +1,6 @@
 package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.host.HostLease;
-import dev.labrys.cluster.host.ShellHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +19,7 @@ public record NodeHome(HostLease lease, Path folder, Optional<List<String>> kill
   }
 
   public boolean isLocal() {
-    return lease.host() == ShellHost.LOCAL;
+    return lease.host().isLocal();
   }
 
   /// Runs a command as the owner of the node, and returns its output.

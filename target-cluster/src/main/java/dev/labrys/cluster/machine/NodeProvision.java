@@ -2,7 +2,6 @@ package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.host.HostLease;
-import dev.labrys.cluster.host.ShellHost;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -22,7 +21,7 @@ public enum NodeProvision {
   Optional<String> unavailableReason(HostLease lease) {
     return switch (this) {
       case ADJUSTABLE_CLOCKS ->
-          lease.host() == ShellHost.LOCAL
+          lease.host().isLocal()
               ? Faketime.unavailableReason()
               : Optional.of("this needs nodes on this machine: omit --hosts");
       case OWN_DISKS -> LoopDisk.unavailableReason(lease);

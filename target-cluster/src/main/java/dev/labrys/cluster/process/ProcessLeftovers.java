@@ -2,8 +2,8 @@ package dev.labrys.cluster.process;
 
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
+import dev.labrys.cluster.host.LocalHost;
 import dev.labrys.cluster.host.RunTag;
-import dev.labrys.cluster.host.ShellHost;
 import dev.labrys.cluster.machine.ProcessCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +52,7 @@ public final class ProcessLeftovers implements Leftovers {
 
   /// Kills the processes with a tag, the groups that they lead, and any that they start meanwhile.
   static void kill(RunTag owner) throws IOException {
-    ShellHost.LOCAL.run(ProcessCommands.destroyTagged(owner));
+    LocalHost.INSTANCE.run(ProcessCommands.destroyTagged(owner));
   }
 
   private static Map<RunTag, List<ProcessHandle>> byOwner() {

@@ -8,7 +8,7 @@ import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.HostLease;
-import dev.labrys.cluster.host.ShellHost;
+import dev.labrys.cluster.host.LocalHost;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.history.record.NodeState;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class ShellNodeTest {
 
   @BeforeEach
   void createLease() {
-    lease = new HostLease(ShellHost.LOCAL, folder, "test", Duration.ofHours(1));
+    lease = new HostLease(LocalHost.INSTANCE, folder, "test", Duration.ofHours(1));
   }
 
   @AfterEach

@@ -26,7 +26,7 @@ final class HostLeaseTest {
   }
 
   private HostLease lease() {
-    return lease(ShellHost.LOCAL, Duration.ofHours(1));
+    return lease(LocalHost.INSTANCE, Duration.ofHours(1));
   }
 
   private List<String> shell(String script) {
@@ -52,13 +52,13 @@ final class HostLeaseTest {
 
     @Override
     public Process start(List<String> command) throws IOException {
-      Process started = ShellHost.LOCAL.start(command);
+      Process started = LocalHost.INSTANCE.start(command);
       commands.add(started);
       return started;
     }
 
     void signalSession(String signal) throws IOException {
-      ShellHost.LOCAL.run(
+      LocalHost.INSTANCE.run(
           List.of("sh", "-c", "kill -s %s %d".formatted(signal, commands.getFirst().pid())));
     }
   }

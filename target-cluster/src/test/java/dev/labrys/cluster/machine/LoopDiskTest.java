@@ -9,7 +9,7 @@ import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.Host;
 import dev.labrys.cluster.host.HostLease;
-import dev.labrys.cluster.host.ShellHost;
+import dev.labrys.cluster.host.LocalHost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -97,7 +97,7 @@ final class LoopDiskTest {
   @Test
   void restoredFilesSurviveAPowerLoss(@TempDir Path backup) throws IOException {
     Files.writeString(backup.resolve("vote"), "n2");
-    ShellHost.LOCAL.run(Host.FILES.command("restore", backup, disk.folder().resolve("data")));
+    LocalHost.INSTANCE.run(Host.FILES.command("restore", backup, disk.folder().resolve("data")));
 
     disk.losePower();
 

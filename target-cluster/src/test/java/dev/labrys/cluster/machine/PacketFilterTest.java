@@ -9,7 +9,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.HostLease;
-import dev.labrys.cluster.host.ShellHost;
+import dev.labrys.cluster.host.LocalHost;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +33,7 @@ final class PacketFilterTest {
 
   @BeforeEach
   void start() throws IOException {
-    PacketFilter.dropProblem(ShellHost.LOCAL).ifPresent(Assumptions::abort);
+    PacketFilter.dropProblem(LocalHost.INSTANCE).ifPresent(Assumptions::abort);
     keeper = new ProcessBuilder("unshare", "--net", "--", "sh", "-c", "echo ready; cat").start();
     assertThat(keeper.inputReader().readLine()).isEqualTo("ready");
     namespace = Path.of("/proc", "" + keeper.pid(), "ns", "net");

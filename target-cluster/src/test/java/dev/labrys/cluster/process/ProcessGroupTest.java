@@ -7,9 +7,9 @@ import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.HostLease;
+import dev.labrys.cluster.host.LocalHost;
 import dev.labrys.cluster.host.ProcessStat;
 import dev.labrys.cluster.host.RunTag;
-import dev.labrys.cluster.host.ShellHost;
 import dev.labrys.cluster.machine.NodeHome;
 import dev.labrys.cluster.machine.ProcessCommands;
 import dev.labrys.cluster.watch.NodeLog;
@@ -181,7 +181,7 @@ final class ProcessGroupTest {
   @ValueSource(longs = {-1, 0, 1})
   void neverSignalsAllProcesses(long pid) {
     assertThatIOException()
-        .isThrownBy(() -> ShellHost.LOCAL.run(ProcessCommands.Action.CHECK.on(List.of(pid))))
+        .isThrownBy(() -> LocalHost.INSTANCE.run(ProcessCommands.Action.CHECK.on(List.of(pid))))
         .withMessageContaining("is not the ID of a server");
   }
 

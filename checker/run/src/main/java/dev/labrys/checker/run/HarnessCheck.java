@@ -55,6 +55,10 @@ record HarnessCheck(RunEvents events) {
     if (!events.entries(Entry.LimitExceeded.class).isEmpty()) {
       return failure("run cut short", "the run ended at a limit of the simulator");
     }
+    return checkFaults(deviations);
+  }
+
+  private CheckResult checkFaults(List<String> deviations) {
     List<RecordedFault> failed = events.faults().stream().filter(RecordedFault::isFailed).toList();
     if (!failed.isEmpty()) {
       return failure(

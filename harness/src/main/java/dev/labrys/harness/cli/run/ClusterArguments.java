@@ -47,7 +47,9 @@ final class ClusterArguments {
       names = "--hosts",
       paramLabel = "HOSTS",
       description =
-          "Start the nodes on these machines, through SSH, as in n1,n2,admin@n3. Labrys copies the program there, and removes everything afterward. See docs/how-to/own-machines.md.")
+          "Start the nodes on these machines, through SSH, as in n1,n2,admin@n3. Labrys copies the"
+              + " program there, and removes everything afterward. See"
+              + " docs/how-to/own-machines.md.")
   private String hosts = "";
 
   @Option(

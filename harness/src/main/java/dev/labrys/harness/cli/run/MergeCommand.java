@@ -57,7 +57,8 @@ public final class MergeCommand implements Callable<Integer> {
       names = "--job",
       paramLabel = "NAME",
       description =
-          "In the last pod of this Indexed Job of Kubernetes, first wait until its other pods have run their shards, or have failed for good.")
+          "In the last pod of this Indexed Job of Kubernetes, first wait until its other pods have"
+              + " run their shards, or have failed for good.")
   private Optional<String> job = Optional.empty();
 
   @Mixin private NotifyOptions notifications = new NotifyOptions();

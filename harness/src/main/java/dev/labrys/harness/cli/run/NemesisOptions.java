@@ -6,6 +6,7 @@ import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.harness.experiment.spec.PlanFile;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.nemesis.FaultKind;
@@ -86,7 +87,7 @@ final class NemesisOptions {
       Plan plan =
           Files.isDirectory(path)
               ? injectedIn(path, faults)
-              : Plan.read(path, cluster.electionTimeout());
+              : PlanFile.read(terminal.path(""), faults, cluster.electionTimeout());
       if (plan.equals(Plan.NONE)) {
         throw CommandFailure.usage(
             faults + " contains no faults; use --faults none to run without faults");

@@ -17,7 +17,7 @@ import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.history.record.Timed;
-import dev.labrys.nemesis.AvailabilityPlan;
+import dev.labrys.nemesis.liveness.AvailabilityPlan;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;

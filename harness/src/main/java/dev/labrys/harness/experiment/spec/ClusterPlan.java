@@ -24,9 +24,9 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.Tolerance;
 import dev.labrys.history.record.Topology;
-import dev.labrys.nemesis.AvailabilityPlan;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.liveness.AvailabilityPlan;
 import dev.labrys.workload.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,7 +100,8 @@ public record ClusterPlan(
           "--hosts names a host twice; use --nodes for more nodes than hosts");
       InvalidInputException.require(
           links instanceof LinkPlan.Embedded || links instanceof LinkPlan.Kernel,
-          "a Toxiproxy server would accept connections from any machine: with --hosts, use --links proxies or kernel");
+          "a Toxiproxy server would accept connections from any machine: with --hosts, use --links"
+              + " proxies or kernel");
     }
   }
 

@@ -224,7 +224,7 @@ final class RunCommandTest {
     Files.writeString(folder.resolve("nobody.txt"), "1s..2s kill:target=n9\n");
     Files.writeString(folder.resolve("empty.txt"), "# nothing\n");
 
-    assertThat(run("--faults", "late.txt").err()).contains("15s", "increase --time to 23s");
+    assertThat(run("--faults", "late.txt").err()).contains("16.0 s", "increase --time to 23s");
     assertThat(run("--faults", "nobody.txt").err()).contains("n9");
     assertThat(run("--faults", "kill:target=lead").err()).contains("n1", "one, minority");
     assertThat(run("--faults", "empty.txt").exitCode()).isEqualTo(64);
@@ -247,12 +247,12 @@ final class RunCommandTest {
   }
 
   @Test
-  void saysThatAScheduleIsCutShort() throws IOException {
+  void refusesToCutAScheduleShort() throws IOException {
     Files.writeString(folder.resolve("faults"), "1s..3s isolate:target=n1\n");
     String line = "run --deploy simulation -n 3 -s 1 -w register -c 3 -r 10 -f ./faults -t 4s";
 
     assertThat(CommandLineResult.in(folder, line.split(" ", -1)).err())
-        .contains("healed after 2.00 s", "--time 7s");
+        .contains("the plan takes 3.00 s", "increase --time to 7s");
   }
 
   @Test
@@ -333,7 +333,7 @@ final class RunCommandTest {
 
     assertThat(result.exitCode()).isZero();
     assertThat(result.out().lines().map(line -> line.split(" ", 2)[0]))
-        .contains("java", "ports", "disk", "clock", "engine", "faketime");
+        .contains("java", "ports", "disk", "clock", "engine", "clocks", "disks", "packets", "ssh");
   }
 
   @Test

@@ -12,7 +12,6 @@ import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.SystemSettings;
-import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.credentials.Tls;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.keyvalue.KeyValueClient;
@@ -265,32 +264,12 @@ final class DescribedProgram
   private List<String> commandLine(Template template, NodeSetup setup) {
     Map<String, List<String>> placeholders =
         system.deployment() == Deployment.RUNNING
-            ? existingPlaceholders(template, setup)
+            ? launcher.valuesOfExistingNode(template, setup)
             : placeholders(setup);
     if (template.has(OperatorFields.PID)) {
       placeholders.put(OperatorFields.PID, List.of(Long.toString(setup.pid())));
     }
     return template.fill(placeholders);
-  }
-
-  /// Returns what is known about a node that Labrys did not start. A command that needs more is
-  /// refused, because an empty path could make it do harm.
-  private Map<String, List<String>> existingPlaceholders(Template template, NodeSetup setup) {
-    Map<String, List<String>> placeholders = Template.values(system.options());
-    placeholders.put("id", List.of(setup.node().name()));
-    placeholders.put("number", List.of(Integer.toString(setup.nodes().indexOf(setup.node()) + 1)));
-    placeholders.put("role", List.of(file.roles().nameOf(setup.node())));
-    Template.put(placeholders, CLIENT_PORT, setup.direct(CLIENT_PORT));
-    file.operator().program().ifPresent(name -> placeholders.put(Launcher.PROGRAM, List.of(name)));
-    if (template.has("data")) {
-      placeholders.put("data", List.of(setup.data().toString()));
-    }
-    for (String name : template.placeholders()) {
-      InvalidInputException.require(
-          placeholders.containsKey(name) || name.equals(OperatorFields.PID),
-          "{%s} is not known for an existing cluster".formatted(name));
-    }
-    return placeholders;
   }
 
   private void request(OperatorFields.Call call, Runbook.Node node) throws IOException {

@@ -3,6 +3,7 @@ package dev.labrys.harness.systemfile;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
+import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemMissingException;
@@ -144,6 +145,26 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /// Returns what is known about a node that Labrys did not start. A command that needs more is
+  /// refused, because an empty path could make it do harm.
+  Map<String, List<String>> valuesOfExistingNode(Template template, NodeSetup setup) {
+    Map<String, List<String>> values = Template.values(settings);
+    values.put("id", List.of(setup.node().name()));
+    values.put("number", List.of(Integer.toString(setup.nodes().indexOf(setup.node()) + 1)));
+    values.put("role", List.of(file.roles().nameOf(setup.node())));
+    Template.put(values, Program.CLIENT_PORT, setup.direct(Program.CLIENT_PORT));
+    file.operator().program().ifPresent(name -> values.put(PROGRAM, List.of(name)));
+    if (template.has("data")) {
+      values.put("data", List.of(setup.data().toString()));
+    }
+    for (String name : template.placeholders()) {
+      InvalidInputException.require(
+          values.containsKey(name) || name.equals(OperatorFields.PID),
+          "{%s} is not known for an existing cluster".formatted(name));
+    }
+    return values;
   }
 
   private static List<String> expand(Setting setting, Map<String, List<String>> values) {

@@ -246,7 +246,7 @@ final class OperatorFieldsTest {
       delimiter = '|',
       textBlock =
           """
-          commands: {a: {run: x, effects: [loses-durable-data]}} | expected one of
+          commands: {a: {run: x, effects: [stops-process]}}      | expected one of
           commands: {a: {run: x, crash-message: y}}              | requires the effect
           setup: [{run: x, request: y}]                          | expected either
           setup: [{request: "join {data}"}]                      | unknown placeholder

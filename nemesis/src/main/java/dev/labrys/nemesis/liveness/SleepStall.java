@@ -1,9 +1,17 @@
-package dev.labrys.nemesis;
+package dev.labrys.nemesis.liveness;
 
 import dev.labrys.cluster.Capabilities;
+import dev.labrys.nemesis.Condition;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.FaultOption;
+import dev.labrys.nemesis.Feasible;
+import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Length;
 import dev.labrys.nemesis.Plan.Step;
 import dev.labrys.nemesis.Plan.Task;
+import dev.labrys.nemesis.Target;
+import dev.labrys.nemesis.TimeRange;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,0 +1,5 @@
+/// The ready-made plans that test whether a cluster stays available.
+@NullMarked
+package dev.labrys.nemesis.liveness;
+
+import org.jspecify.annotations.NullMarked;
