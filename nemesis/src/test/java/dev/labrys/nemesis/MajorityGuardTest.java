@@ -76,7 +76,7 @@ final class MajorityGuardTest {
     play("5s..20s pause:target=n1", "6s..7s kill:target=n2");
     simulation.run(10 * SECOND);
 
-    assertThat(missed()).singleElement().asString().contains("majority");
+    assertThat(missed()).singleElement().asString().contains("fewer than 2 healthy nodes");
   }
 
   @Test

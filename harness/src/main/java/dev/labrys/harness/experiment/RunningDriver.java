@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -176,18 +177,25 @@ public record RunningDriver(ClusterPlan plan, ClusterFile file, Workspace worksp
     }
   }
 
-  /// Removes the program's keys, trying each node until one succeeds.
+  /// Removes the program's keys through every node that answers, because a node that was cut off
+  /// may still pass on a write.
   private static boolean removeKeys(Program program, ExistingCluster cluster) throws IOException {
-    IOException lastFailure = new IOException("the cluster has no nodes");
+    if (!(program instanceof Program.KeyPrefix keys)) {
+      return false;
+    }
+    boolean isRemoved = false;
+    List<IOException> failures = new ArrayList<>();
     for (NodeId node : cluster.nodes()) {
       try {
-        return program instanceof Program.KeyPrefix keys
-            && keys.removeKeys(node, cluster.address(node, new Party.Clients()));
+        isRemoved |= keys.removeKeys(node, cluster.address(node, new Party.Clients()));
       } catch (IOException e) {
-        lastFailure = e;
+        failures.add(e);
       }
     }
-    throw lastFailure;
+    if (failures.size() == cluster.nodes().size()) {
+      throw failures.getLast();
+    }
+    return isRemoved;
   }
 
   /// Returns the program whose clients prefix their keys with `keyPrefix`.

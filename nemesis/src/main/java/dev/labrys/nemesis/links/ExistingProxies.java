@@ -32,7 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// the links.
 public final class ExistingProxies implements Links {
   private static final String TOXIC_PREFIX = "labrys-";
-  private static final String FAULT = "proxies";
+  private static final HostLease.Change FAULT = new HostLease.Change("proxies");
 
   private final Map<DirectedLink, URI> proxies;
   private final HostLease lease;

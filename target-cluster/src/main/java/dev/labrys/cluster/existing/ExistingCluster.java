@@ -231,9 +231,9 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
                 + " 'shell'");
       }
       HostLease lease = node.commandLease().get();
-      String name = "command " + commandCount.incrementAndGet();
-      lease.arm(name, undo.words().apply(setup));
-      safeguards.add(() -> lease.disarm(name));
+      HostLease.Change change = new HostLease.Change("command " + commandCount.incrementAndGet());
+      lease.arm(change, undo.words().apply(setup));
+      safeguards.add(() -> lease.disarm(change));
     }
     if (command.declared().effects().contains(FaultEffect.MAY_CRASH)
         || command.declared().effects().contains(FaultEffect.FAILS_WRITES)) {

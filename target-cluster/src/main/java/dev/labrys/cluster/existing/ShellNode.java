@@ -345,14 +345,14 @@ final class ShellNode implements ExistingNode {
   public Closeable expectCrash() throws IOException {
     mayCrash = true;
     Optional<Command> start = command(NodeCommand.START);
-    String name = "crash " + RunTag.next();
+    HostLease.Change change = change("crash " + RunTag.next());
     if (start.isPresent()) {
-      start.get().lease().arm(name, start.get().words());
+      start.get().lease().arm(change, start.get().words());
     }
     return () -> {
       mayCrash = false;
       if (start.isPresent()) {
-        start.get().lease().disarm(name);
+        start.get().lease().disarm(change);
       }
     };
   }
@@ -421,7 +421,7 @@ final class ShellNode implements ExistingNode {
     if (isDown && !isHalted()) {
       throw new IOException("%s is down on its own".formatted(id));
     }
-    String name = (state == NodeState.PAUSED ? RESUME : START) + " " + id;
+    HostLease.Change change = change(state == NodeState.PAUSED ? RESUME : START);
     Optional<Command> undo =
         state == NodeState.PAUSED
             ? Optional.of(command(NodeCommand.RESUME, ProcessCommands.Action.RESUME::on))
@@ -431,9 +431,9 @@ final class ShellNode implements ExistingNode {
       return command.run();
     }
     if (undo.get().lease().equals(command.lease())) {
-      return command.lease().injection(name, command.words(), undo.get().words()).output();
+      return command.lease().injection(change, command.words(), undo.get().words()).output();
     }
-    undo.get().lease().arm(name, undo.get().words());
+    undo.get().lease().arm(change, undo.get().words());
     return command.run();
   }
 
@@ -452,12 +452,16 @@ final class ShellNode implements ExistingNode {
     return Stream.concat(remote.stream(), Stream.of(local)).toList();
   }
 
+  private HostLease.Change change(String name) {
+    return new HostLease.Change(id.name(), name);
+  }
+
   private void heal(String undo) throws IOException {
-    BestEffort.forEach(leases(), lease -> lease.heal(undo + " " + id, Runbook.DEFAULT_TIMEOUT));
+    BestEffort.forEach(leases(), lease -> lease.heal(change(undo), Runbook.DEFAULT_TIMEOUT));
   }
 
   private void disarm(String undo) throws IOException {
-    BestEffort.forEach(leases(), lease -> lease.disarm(undo + " " + id));
+    BestEffort.forEach(leases(), lease -> lease.disarm(change(undo)));
   }
 
   @Override
@@ -474,7 +478,7 @@ final class ShellNode implements ExistingNode {
     Optional<Command> start = command(NodeCommand.START);
     if (start.isPresent()) {
       // The host keeps the command until the node serves.
-      start.get().lease().repeatUndo(START + " " + id, start.get().words(), timeout);
+      start.get().lease().repeatUndo(change(START), start.get().words(), timeout);
     }
   }
 

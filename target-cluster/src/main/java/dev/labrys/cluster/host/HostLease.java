@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 /// The use of a host by one run: a folder there, and the commands that undo what the run has
 /// changed.
 ///
-/// The host runs those commands by itself, the newest first, if the runner dies or its heartbeats
-/// stop arriving. Closing the lease runs them too, so there is one way to clean up. The answers to
-/// the heartbeats show when the host stalls or becomes unreachable.
+/// The host runs those commands by itself if the runner dies or its heartbeats stop arriving.
+/// Closing the lease runs them too, so there is one way to clean up. The answers to the heartbeats
+/// show when the host stalls or becomes unreachable.
 ///
 /// The lease begins with [#acquire], or with its first undo command. This class is thread-safe.
 public final class HostLease implements Closeable {
@@ -37,12 +37,26 @@ public final class HostLease implements Closeable {
   private final Duration timeout;
   private final Heartbeats heartbeats;
 
-  /// The file of each undo command, by the name of its fault. Files sort in the order of their
-  /// creation.
-  private final Map<String, String> files = new ConcurrentHashMap<>();
+  /// The file of each undo command. Its name has the number of its subject, and sorts in the order
+  /// of creation.
+  private final Map<Change, String> files = new ConcurrentHashMap<>();
+
+  private final Map<String, Integer> subjects = new ConcurrentHashMap<>();
 
   private final AtomicInteger fileCount = new AtomicInteger();
   private boolean isAcquired;
+
+  /// Identifies a change, and the command that undoes it.
+  ///
+  /// The changes of one subject are undone in order, the newest first. Those of different subjects
+  /// are undone concurrently, because a command may wait for another: a node may not start until
+  /// its partition has healed.
+  public record Change(String subject, String name) {
+    /// Creates a change that is independent of all others.
+    public Change(String name) {
+      this(name, name);
+    }
+  }
 
   /// @param parent the folder of the host in which to create that of the lease
   /// @param label selects the lease among the [#leftovers]
@@ -126,51 +140,54 @@ public final class HostLease implements Closeable {
   /// Returns a command that injects a fault after the host has stored `undo`. Both take one round
   /// trip.
   ///
-  /// @param fault names the fault; a later injection with the same name replaces `undo`
+  /// @param change a later injection of the same change replaces `undo`
   /// @param undo must be harmless if `command` has not taken effect, and if it is repeated
-  public ExternalCommand injection(String fault, List<String> command, List<String> undo)
+  public ExternalCommand injection(Change change, List<String> command, List<String> undo)
       throws IOException {
     acquire();
-    String file = files.computeIfAbsent(fault, _ -> "%08d".formatted(fileCount.incrementAndGet()));
+    int subject = subjects.computeIfAbsent(change.subject(), _ -> fileCount.incrementAndGet());
+    String file =
+        files.computeIfAbsent(
+            change, _ -> "%d-%08d".formatted(subject, fileCount.incrementAndGet()));
     return command(LEASE.command("inject", folder, file, ShellWords.join(undo), command));
   }
 
   /// Stores an undo command for a change that the caller is about to make.
-  public void arm(String fault, List<String> undo) throws IOException {
-    injection(fault, List.of("true"), undo).output();
+  public void arm(Change change, List<String> undo) throws IOException {
+    injection(change, List.of("true"), undo).output();
   }
 
-  public boolean isArmed(String fault) {
-    return files.containsKey(fault);
+  public boolean isArmed(Change change) {
+    return files.containsKey(change);
   }
 
   /// Runs the undo command of a fault and removes it, if there is one.
   ///
   /// @throws IOException if it fails, or if an injection that has timed out may still take effect
-  public void heal(String fault, Duration limit) throws IOException {
-    finish("heal", fault, limit);
+  public void heal(Change change, Duration limit) throws IOException {
+    finish("heal", change, limit);
   }
 
   /// Runs an undo command, and keeps it until it is [disarmed][#disarm].
-  public void repeatUndo(String fault, List<String> undo, Duration limit) throws IOException {
-    if (!isArmed(fault)) {
-      arm(fault, undo);
+  public void repeatUndo(Change change, List<String> undo, Duration limit) throws IOException {
+    if (!isArmed(change)) {
+      arm(change, undo);
     }
-    command(LEASE.command("undo", folder, Objects.requireNonNull(files.get(fault))))
+    command(LEASE.command("undo", folder, Objects.requireNonNull(files.get(change))))
         .timeout(limit)
         .output();
   }
 
   /// Removes the undo command of a fault without running it.
-  public void disarm(String fault) throws IOException {
-    finish("disarm", fault, ExternalCommand.DEFAULT_TIMEOUT);
+  public void disarm(Change change) throws IOException {
+    finish("disarm", change, ExternalCommand.DEFAULT_TIMEOUT);
   }
 
-  private void finish(String action, String fault, Duration limit) throws IOException {
-    String file = files.get(fault);
+  private void finish(String action, Change change, Duration limit) throws IOException {
+    String file = files.get(change);
     if (file != null) {
       command(LEASE.command(action, folder, file)).timeout(limit).output();
-      files.remove(fault);
+      files.remove(change);
     }
   }
 

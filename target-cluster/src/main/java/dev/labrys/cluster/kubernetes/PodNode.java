@@ -45,7 +45,7 @@ final class PodNode implements ExistingNode, Closeable {
   /// The kubelet delays the restart of a container by up to five minutes.
   static final Duration RESTART_TIMEOUT = Duration.ofMinutes(6);
 
-  private static final String RESUME = "resume";
+  private static final HostLease.Change RESUME = new HostLease.Change("resume");
 
   private final KubernetesApi api;
   private final NodeId id;
@@ -217,7 +217,7 @@ final class PodNode implements ExistingNode, Closeable {
   @Override
   public void kill() throws IOException {
     if (requested != NodeState.STOPPED
-        || runningId().filter(haltedContainers::contains).isPresent() && !processes().isEmpty()) {
+        || (runningId().filter(haltedContainers::contains).isPresent() && !processes().isEmpty())) {
       helpers
           .signals()
           .command(ProcessCommands.Action.DESTROY.on(halt(NodeState.STOPPED)))

@@ -28,8 +28,8 @@ final class LoopDisk {
   private final HostLease lease;
   private final Path image;
   private final Path folder;
-  private final String mountName;
-  private final String freezeName;
+  private final HostLease.Change mount;
+  private final HostLease.Change freeze;
   private boolean isFull;
 
   /// Creates the disk of a node without mounting it. It is mounted in the folder of `home`, under
@@ -38,8 +38,8 @@ final class LoopDisk {
     this.lease = home.lease();
     this.image = home.folder().resolve("%s.%s.labrys-disk".formatted(node, RunTag.next()));
     this.folder = home.folder().resolve(node.name());
-    this.mountName = "mount " + image;
-    this.freezeName = "freeze " + image;
+    this.mount = new HostLease.Change(NodeHome.NODES, "mount " + image);
+    this.freeze = new HostLease.Change(NodeHome.NODES, "freeze " + image);
   }
 
   /// Returns why a host can't have such disks; empty if a probe has succeeded there.
@@ -75,7 +75,7 @@ final class LoopDisk {
 
   /// Creates the file system and mounts it. It belongs to the owner of the lease.
   synchronized void create() throws IOException {
-    lease.injection(mountName, command("create", lease.folder()), command("remove")).output();
+    lease.injection(mount, command("create", lease.folder()), command("remove")).output();
   }
 
   /// Returns the mount point.
@@ -91,7 +91,7 @@ final class LoopDisk {
   /// Unmounts the file system. Its image remains.
   synchronized void remove() throws IOException {
     thaw();
-    lease.heal(mountName, TIMEOUT);
+    lease.heal(mount, TIMEOUT);
   }
 
   /// Fills the disk until [#freeSpace] is called or it loses power.
@@ -109,13 +109,13 @@ final class LoopDisk {
 
   /// Blocks all writes and syncs until [#thaw]. A blocked process cannot even be killed.
   synchronized void freeze() throws IOException {
-    if (!lease.isArmed(freezeName)) {
-      lease.injection(freezeName, command("freeze"), command("thaw")).output();
+    if (!lease.isArmed(freeze)) {
+      lease.injection(freeze, command("freeze"), command("thaw")).output();
     }
   }
 
   synchronized void thaw() throws IOException {
-    lease.heal(freezeName, TIMEOUT);
+    lease.heal(freeze, TIMEOUT);
   }
 
   /// Prepares to suspend the given process groups, and to block all further writes from reaching

@@ -8,6 +8,7 @@ import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.Host;
+import dev.labrys.cluster.host.HostLease;
 import dev.labrys.history.record.NodeState;
 import java.io.Closeable;
 import java.io.IOException;
@@ -127,15 +128,18 @@ final class NodeArchive implements Closeable {
   private void saveIntact(NodeId node) throws IOException {
     NodeHome home = homes.apply(node);
     if (home.kill().isPresent()) {
-      home.lease().arm("backup", home.asOwner(List.of("rm", "-rf", intactBackup(node).toString())));
+      home.lease()
+          .arm(
+              new HostLease.Change(node.name(), "backup"),
+              home.asOwner(List.of("rm", "-rf", intactBackup(node).toString())));
     }
     run(node, "copy", nodes.data(node), intactBackup(node));
     if (home.kill().isPresent()) {
       home.lease()
           .arm(
-              "restore",
+              new HostLease.Change(node.name(), "restore"),
               home.asOwner(Host.FILES.command("restore", intactBackup(node), nodes.data(node))));
-      home.lease().arm("kill", home.kill().get());
+      home.lease().arm(new HostLease.Change(node.name(), "kill"), home.kill().get());
     }
   }
 
@@ -207,8 +211,8 @@ final class NodeArchive implements Closeable {
     applied.remove(node);
     if (damaged.remove(node)) {
       // In this order, the files are never restored under a running node.
-      homes.apply(node).lease().disarm("restore");
-      homes.apply(node).lease().disarm("kill");
+      homes.apply(node).lease().disarm(new HostLease.Change(node.name(), "restore"));
+      homes.apply(node).lease().disarm(new HostLease.Change(node.name(), "kill"));
     }
   }
 

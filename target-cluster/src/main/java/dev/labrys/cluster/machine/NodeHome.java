@@ -14,6 +14,10 @@ import java.util.Optional;
 /// @param kill for a node that outlives the run, the command that kills it. Its files belong to
 ///   another user, and the host must be able to restore them by itself
 public record NodeHome(HostLease lease, Path folder, Optional<List<String>> kill) {
+  /// The subject of the processes and disks of the nodes that Labrys starts. A disk is thawed
+  /// before they are killed, and unmounted afterward.
+  public static final String NODES = "nodes";
+
   public NodeHome(HostLease lease, Path folder) {
     this(lease, folder, Optional.empty());
   }

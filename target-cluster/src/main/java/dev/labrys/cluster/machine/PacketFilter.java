@@ -113,12 +113,15 @@ final class PacketFilter {
     applied = List.of();
     String counters = "";
     if (arguments.isEmpty()) {
-      try (Closeable _ = () -> lease.heal(table, TIMEOUT)) {
+      try (Closeable _ = () -> lease.heal(new HostLease.Change(table), TIMEOUT)) {
         counters = hadRules ? lease.command(command("counters", List.of())).output() : "";
       }
     } else {
       String action = isUnchanged ? "counters" : hadRules ? "update" : "replace";
-      counters = lease.injection(table, command(action, arguments), removal()).output();
+      counters =
+          lease
+              .injection(new HostLease.Change(table), command(action, arguments), removal())
+              .output();
       applied = arguments;
     }
     return COUNTER

@@ -43,6 +43,9 @@ import java.util.stream.Stream;
 public final class ProcessCluster extends MachineCluster<NodeProcess>
     implements Cluster.Triggers, Cluster.Remote {
 
+  private static final HostLease.Change PROCESSES =
+      new HostLease.Change(NodeHome.NODES, "processes");
+
   private final RunTag owner = RunTag.next();
   private final Capabilities capabilities;
   private final TriggeredCrashes crashes = new TriggeredCrashes(this, machine);
@@ -116,7 +119,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess>
   private void allocateOnHosts() throws IOException {
     for (NodeId node : options.nodes()) {
       RemoteHost host = Objects.requireNonNull(placements.get(node)).host();
-      host.lease().arm("processes", ProcessCommands.destroyTagged(owner));
+      host.lease().arm(PROCESSES, ProcessCommands.destroyTagged(owner));
       List<Integer> ports = new ArrayList<>();
       while (ports.size() < program.ports().size()) {
         ports.add(host.freePort());
@@ -266,7 +269,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess>
     // Nodes may share a daemon, such as a port mapper, so daemons live until now.
     parts.add(() ->
         BestEffort.forEach(
-            nodes(), node -> home(node).lease().heal("processes", Runbook.DEFAULT_TIMEOUT)));
+            nodes(), node -> home(node).lease().heal(PROCESSES, Runbook.DEFAULT_TIMEOUT)));
     if (placements.isEmpty()) {
       parts.add(() -> ProcessLeftovers.kill(owner));
     }

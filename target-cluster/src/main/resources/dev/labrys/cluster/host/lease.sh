@@ -1,9 +1,9 @@
 #!/bin/sh
-# A lease on a host: a folder with the commands that undo a run's changes. A watcher runs them, the
-# newest first, as soon as the runner disconnects or stops sending heartbeats. See HostLease.
+# A lease on a host: a folder with the commands that undo a run's changes. A watcher runs them as
+# soon as the runner disconnects or stops sending heartbeats. See HostLease.
 #
-# The commands are files in FOLDER/undo. Renaming that folder to FOLDER/expired ends the lease in one
-# step, so no fault can begin whose undo command will not be run.
+# The commands are the files FOLDER/undo/SUBJECT-NUMBER. Renaming that folder to FOLDER/expired ends the
+# lease in one step, so no fault can begin whose undo command will not be run.
 
 # hold SECONDS: creates the lease, and echoes each heartbeat from standard input.
 hold() {
@@ -49,25 +49,35 @@ is_watched() {
     { [ ! -d /proc/self ] || grep -qsF "$folder" "/proc/$watcher/cmdline"; }
 }
 
-# Runs the undo commands, and removes the folder if all have succeeded. A command whose fault is still
-# being injected is kept, because that fault may take effect later.
+# Undoes all subjects concurrently, and removes the folder if that has succeeded. The subshell keeps a
+# signal to the watcher from ending the wait.
 undo_all() {
-  set --
-  for file in "$folder"/expired/*; do set -- "$file" "$@"; done
-  status=0
+  (
+    for subject in $(printf '%s\n' "$folder"/expired/* | sed -n 's|.*/\([0-9]*\)-[0-9]*$|\1|p' | sort -u); do
+      undo_subject "$subject" &
+    done
+    wait
+  )
+  set -- "$folder"/expired/*
+  [ ! -f "$1" ] && rm -rf "$folder"
+}
+
+# Runs the commands of a subject, the newest first, until one fails. A command whose fault is still
+# being injected is kept, because that fault may take effect later.
+undo_subject() {
+  subject=$1
+  shift
+  for file in "$folder/expired/$subject"-*; do set -- "$file" "$@"; done
   for file; do
-    [ -f "$file" ] || continue
     if is_injecting "$file"; then
       run_undo "$file"
-      status=1
     elif run_undo "$file"; then
       rm -f "$file"
     else
       mv "$output" "$folder/error"
-      status=1
+      return
     fi
   done
-  [ "$status" -eq 0 ] && rm -rf "$folder"
 }
 
 # The output goes to a file, because a server that the command starts would keep a pipe open.

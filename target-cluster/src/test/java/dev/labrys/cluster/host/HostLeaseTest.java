@@ -37,6 +37,10 @@ final class HostLeaseTest {
     return Files.exists(folder.resolve(name));
   }
 
+  private static HostLease.Change change(String name) {
+    return new HostLease.Change("n1", name);
+  }
+
   private static void await(Await.Condition<IOException> condition) throws IOException {
     assertThat(Await.until(PATIENCE, condition)).as("condition met in time").isTrue();
   }
@@ -68,10 +72,10 @@ final class HostLeaseTest {
     HostLease lease = lease();
     try (lease) {
       for (String fault : List.of("first", "healed", "disarmed", "last")) {
-        lease.arm(fault, shell("echo %s >>undone".formatted(fault)));
+        lease.arm(change(fault), shell("echo %s >>undone".formatted(fault)));
       }
-      lease.heal("healed", PATIENCE);
-      lease.disarm("disarmed");
+      lease.heal(change("healed"), PATIENCE);
+      lease.disarm(change("disarmed"));
     }
 
     assertThat(folder.resolve("undone")).hasContent("healed\nlast\nfirst");
@@ -79,11 +83,21 @@ final class HostLeaseTest {
   }
 
   @Test
+  void aStartThatWaitsForAQuorumDoesNotKeepThePartitionFromHealing() throws IOException {
+    try (HostLease lease = lease()) {
+      lease.arm(new HostLease.Change("partition"), shell("touch healed"));
+      lease.arm(change("start"), shell("until [ -f healed ]; do sleep 0.1; done; touch started"));
+    }
+
+    assertThat(exists("started")).isTrue();
+  }
+
+  @Test
   @Tag("night-clusters")
   void hostUndoesFaultsWhenHeartbeatsStopAndThenRefusesNewOnes() throws IOException {
     FlakyHost host = new FlakyHost();
     try (HostLease lease = lease(host, Duration.ofSeconds(12))) {
-      lease.injection("fault", shell("touch fault"), shell("rm -f fault")).output();
+      lease.injection(change("fault"), shell("touch fault"), shell("rm -f fault")).output();
       assertThat(exists("fault")).isTrue();
 
       host.signalSession("STOP");
@@ -94,7 +108,8 @@ final class HostLeaseTest {
       }
 
       assertThatIOException()
-          .isThrownBy(() -> lease.injection("late", shell("touch late"), shell("true")).output())
+          .isThrownBy(
+              () -> lease.injection(change("late"), shell("touch late"), shell("true")).output())
           .withMessageContaining("the host flaky became unreachable");
       assertThat(exists("late")).isFalse();
     }
@@ -106,14 +121,14 @@ final class HostLeaseTest {
     try (HostLease lease = lease(host, Duration.ofHours(1))) {
       ExternalCommand slow =
           lease.injection(
-              "slow",
+              change("slow"),
               shell("touch held; while [ -f held ]; do sleep 0.1; done; touch fault"),
               shell("touch undone; rm -f fault"));
       FutureTask<String> injection = new FutureTask<>(slow::output);
       Thread.ofPlatform().start(injection);
       await(() -> exists("held"));
       assertThatIOException()
-          .isThrownBy(() -> lease.heal("slow", PATIENCE))
+          .isThrownBy(() -> lease.heal(change("slow"), PATIENCE))
           .withMessageContaining("still being injected");
 
       host.signalSession("HUP");
@@ -128,11 +143,13 @@ final class HostLeaseTest {
   @Test
   void anUndoThatFailsIsReportedAndRetried() throws IOException {
     HostLease lease = lease();
-    lease.arm("fault", shell("cat fixed"));
+    lease.arm(change("older"), shell("touch older"));
+    lease.arm(change("fault"), shell("cat fixed"));
 
     assertThatIOException().isThrownBy(lease::close).withMessageContaining("fixed");
     assertThat(lease.siblings().find(CleanupScope.ALL)).hasSize(1);
 
+    assertThat(exists("older")).isFalse();
     Files.createFile(folder.resolve("fixed"));
     await(() -> !Files.exists(lease.folder()));
   }

@@ -105,10 +105,10 @@ public final class RunText {
         if (!report.stalls().intervals().isEmpty()) {
           out.field(
               "host",
-              "this machine stalled %s, for up to %s"
+              "stalled %s, for up to %s"
                   .formatted(
                       CheckResult.count(report.stalls().intervals().size(), "time"),
-                      Seconds.format(report.stalls().longestNanos(), 1)));
+                      Seconds.format(report.stalls().longestNanos(), 2)));
         }
       }
     }

@@ -224,7 +224,7 @@ final class RunCommandTest {
     Files.writeString(folder.resolve("nobody.txt"), "1s..2s kill:target=n9\n");
     Files.writeString(folder.resolve("empty.txt"), "# nothing\n");
 
-    assertThat(run("--faults", "late.txt").err()).contains("16.0 s", "increase --time to 23s");
+    assertThat(run("--faults", "late.txt").err()).contains("16.00 s", "increase --time to 23s");
     assertThat(run("--faults", "nobody.txt").err()).contains("n9");
     assertThat(run("--faults", "kill:target=lead").err()).contains("n1", "one, minority");
     assertThat(run("--faults", "empty.txt").exitCode()).isEqualTo(64);
@@ -253,6 +253,19 @@ final class RunCommandTest {
 
     assertThat(CommandLineResult.in(folder, line.split(" ", -1)).err())
         .contains("the plan takes 3.00 s", "increase --time to 7s");
+  }
+
+  @Test
+  void extendsTheRunForALongRandomFault() throws IOException {
+    String line =
+        "run --deploy simulation -n 3 -s 1 -w register -c 3 -r 10 -t 50s -f pause:target=leader,duration=40s";
+
+    assertThat(CommandLineResult.in(folder, line.split(" ", -1)).exitCode()).isZero();
+    assertThat(new RunFolder(kept()).injectedFaults().timedFaults())
+        .isNotEmpty()
+        .allSatisfy(fault ->
+            assertThat(fault.endNanos() - fault.startNanos())
+                .isGreaterThanOrEqualTo(40_000_000_000L));
   }
 
   @Test

@@ -108,6 +108,25 @@ final class SuiteCommandTest {
   }
 
   @Test
+  void runsAPlanFileForItsFullLength() throws IOException {
+    Files.writeString(folder.resolve("long.txt"), "1s..9s isolate:target=leader,direction=both");
+
+    CommandLineResult result =
+        run(
+            "{suite: nightly, time: 5s, deploy: simulation, canaries: no, systems: [labrys-raft], workloads: [register], faults: [long.txt]}",
+            "");
+
+    assertThat(result.exitCode()).as("%s", result).isZero();
+    assertThat(RunStore.list(lastNight().resolve("runs")))
+        .flatExtracting(run -> run.injectedFaults().timedFaults())
+        .anySatisfy(fault ->
+            assertThat(fault.endNanos() - fault.startNanos())
+                .isGreaterThanOrEqualTo(8_000_000_000L));
+    assertThat(run(SUITE.replaceAll("faults: .*", "faults: [missing.txt]"), "").err())
+        .contains("line 9", "missing.txt");
+  }
+
+  @Test
   @Tag("night-random")
   void mergesShards() throws IOException {
     run(SUITE, " --shard 1/2 --out one");

@@ -227,14 +227,16 @@ public final class Crashes {
       cause = " after it reported a lack of resources";
     }
     String evidence =
-        "%s after the start, %s %s %s%s; its last output: %s"
+        "%s after the start, %s %s %s%s%s"
                 .formatted(
                     Timed.seconds(exited.nanos()),
                     exited.entry().node(),
                     isCrash ? "crashed" : "exited",
                     description,
                     cause,
-                    toSingleLine(exit.output()))
+                    exit.output().isBlank()
+                        ? ""
+                        : "; its last output: " + toSingleLine(exit.output()))
             + causes(exit.output());
     String node = exited.entry().node();
     if (EXTERNAL_SIGNALS.contains(code)) {
