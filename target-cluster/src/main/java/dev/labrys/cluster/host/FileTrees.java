@@ -2,6 +2,7 @@ package dev.labrys.cluster.host;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -68,14 +69,26 @@ public final class FileTrees {
   }
 
   private static void requireUnmounted(Path folder, Predicate<Path> filter) throws IOException {
-    for (Mount mount : Mount.all()) {
-      if (mount.point().startsWith(folder) && filter.test(mount.point())) {
+    for (Path point : mountPoints()) {
+      if (point.startsWith(folder) && filter.test(point)) {
         throw new IOException(
-            mount.point()
+            point
                 + " is mounted, and its files would be deleted: unmount it first; `labrys clean`"
                 + " unmounts the disks of nodes");
       }
     }
+  }
+
+  /// Returns the mount points that this process sees; none if this machine has no `/proc`.
+  private static List<Path> mountPoints() throws IOException {
+    Path table = Path.of("/proc/self/mountinfo");
+    // The kernel escapes white space and backslashes in octal, as Java does.
+    return Files.exists(table)
+        ? new String(Files.readAllBytes(table), StandardCharsets.UTF_8)
+            .lines()
+            .map(line -> Path.of(line.split(" ", -1)[4].translateEscapes()))
+            .toList()
+        : List.of();
   }
 
   /// Returns `root` and everything below it, with each folder before its contents.

@@ -57,6 +57,8 @@ public record RemoteHost(HostLease lease, String address, String runner) impleme
     /// Unlike `/tmp`, this is rarely in memory, where a sync would do nothing.
     private static final Path DEFAULT_FOLDER = Path.of("/var/tmp");
 
+    /// Parses a name.
+    ///
     /// @throws InvalidInputException if `text` is not such a name
     public static Name parse(String text) {
       Matcher parts = FORMAT.matcher(text.strip());

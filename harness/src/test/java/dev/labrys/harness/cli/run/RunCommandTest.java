@@ -258,7 +258,8 @@ final class RunCommandTest {
   @Test
   void extendsTheRunForALongRandomFault() throws IOException {
     String line =
-        "run --deploy simulation -n 3 -s 1 -w register -c 3 -r 10 -t 50s -f pause:target=leader,duration=40s";
+        "run --deploy simulation -n 3 -s 1 -w register -c 3 -r 10 -t 50s -f"
+            + " pause:target=leader,duration=40s";
 
     assertThat(CommandLineResult.in(folder, line.split(" ", -1)).exitCode()).isZero();
     assertThat(new RunFolder(kept()).injectedFaults().timedFaults())

@@ -113,7 +113,8 @@ final class SuiteCommandTest {
 
     CommandLineResult result =
         run(
-            "{suite: nightly, time: 5s, deploy: simulation, canaries: no, systems: [labrys-raft], workloads: [register], faults: [long.txt]}",
+            "{suite: nightly, time: 5s, deploy: simulation, canaries: no, systems: [labrys-raft],"
+                + " workloads: [register], faults: [long.txt]}",
             "");
 
     assertThat(result.exitCode()).as("%s", result).isZero();

@@ -202,24 +202,24 @@ final class DescribedProgram
     ports().forEach(port -> Template.put(placeholders, port, setup.listen(port)));
     Template.put(placeholders, CLIENT_PORT, setup.listen(clientPort()));
     Template.put(placeholders, "client-proxy", setup.advertised(setup.node(), CLIENT_PORT));
-    Template.put(placeholders, "advertise", dial(setup, setup.node()));
+    Template.put(placeholders, "advertise", launcher.dial(setup, setup.node()));
     placeholders.put("rejoins", List.of(rejoinCounts.getOrDefault(setup.node(), 0).toString()));
     List<NodeId> members = rejoined.getOrDefault(setup.node(), peers(setup));
     for (Roles.Role role : file.roles().all()) {
       placeholders.put(
           "all-" + role.name(),
           file.roles().select(role.name(), setup.nodes()).stream()
-              .map(node -> member(setup, node))
+              .map(node -> launcher.member(setup, node))
               .toList());
     }
-    placeholders.put("all", members.stream().map(node -> member(setup, node)).toList());
+    placeholders.put("all", members.stream().map(node -> launcher.member(setup, node)).toList());
     placeholders.put(
         "others",
         members.stream()
             .filter(node -> !node.equals(setup.node()))
-            .map(node -> member(setup, node))
+            .map(node -> launcher.member(setup, node))
             .toList());
-    placeholders.putAll(memberValues(setup, setup.node()));
+    placeholders.putAll(launcher.memberValues(setup, setup.node()));
     return launcher.values(setup, placeholders);
   }
 
@@ -288,29 +288,6 @@ final class DescribedProgram
     } catch (NotDoneException e) {
       throw new Runbook.RefusedException(e);
     }
-  }
-
-  private String member(NodeSetup setup, NodeId node) {
-    return file.of(node).memberFormat().text(memberValues(setup, node));
-  }
-
-  private Address dial(NodeSetup setup, NodeId node) {
-    if (file.addresses() == Recipe.Addresses.HTTP_PROXY) {
-      return HttpProxies.address(setup, node);
-    }
-    return node.equals(setup.node()) ? setup.listen(PEER_PORT) : setup.peer(node);
-  }
-
-  private Map<String, List<String>> memberValues(NodeSetup setup, NodeId node) {
-    Map<String, List<String>> values = new HashMap<>();
-    values.put("id", List.of(node.name()));
-    values.put("role", List.of(file.roles().nameOf(node)));
-    values.put("number", List.of(Integer.toString(setup.nodes().indexOf(node) + 1)));
-    Template.put(values, "dial", dial(setup, node));
-    for (String port : file.server().ports()) {
-      values.put(port + "-port", List.of(Integer.toString(setup.advertised(node, port).port())));
-    }
-    return values;
   }
 
   @Override
@@ -424,7 +401,7 @@ final class DescribedProgram
   /// Names a node in a membership request. A cluster forgets the address of one that rejoins empty.
   private String identity(NodeId node) {
     return rejoinsEmpty()
-        ? node + " " + dial(Objects.requireNonNull(setups.get(node)), node)
+        ? node + " " + launcher.dial(Objects.requireNonNull(setups.get(node)), node)
         : node.name();
   }
 

@@ -1,5 +1,6 @@
 package dev.labrys.harness.systemfile;
 
+import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
@@ -8,6 +9,7 @@ import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.harness.systemfile.access.HttpProxies;
 import dev.labrys.harness.systemfile.artifacts.Commands;
 import java.io.File;
 import java.io.IOException;
@@ -163,6 +165,31 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
       InvalidInputException.require(
           values.containsKey(name) || name.equals(OperatorFields.PID),
           "{%s} is not known for an existing cluster".formatted(name));
+    }
+    return values;
+  }
+
+  /// Returns the entry of `node` in a list of members.
+  String member(NodeSetup setup, NodeId node) {
+    return file.of(node).memberFormat().text(memberValues(setup, node));
+  }
+
+  /// Returns the address at which the node of `setup` reaches `node`.
+  Address dial(NodeSetup setup, NodeId node) {
+    if (file.addresses() == Recipe.Addresses.HTTP_PROXY) {
+      return HttpProxies.address(setup, node);
+    }
+    return node.equals(setup.node()) ? setup.listen(Program.PEER_PORT) : setup.peer(node);
+  }
+
+  Map<String, List<String>> memberValues(NodeSetup setup, NodeId node) {
+    Map<String, List<String>> values = new HashMap<>();
+    values.put("id", List.of(node.name()));
+    values.put("role", List.of(file.roles().nameOf(node)));
+    values.put("number", List.of(Integer.toString(setup.nodes().indexOf(node) + 1)));
+    Template.put(values, "dial", dial(setup, node));
+    for (String port : file.server().ports()) {
+      values.put(port + "-port", List.of(Integer.toString(setup.advertised(node, port).port())));
     }
     return values;
   }
