@@ -1,9 +1,11 @@
 package dev.labrys.harness.results;
 
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.liveness.Trend;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.host.ShellWords;
 import dev.labrys.harness.campaign.CampaignOutcome;
@@ -187,6 +189,7 @@ public record Summarizer(
     MilestoneNotes.of(part.scope(), part.tally().statistics().coverage())
         .forEach(note -> notes.add(prefix + note));
     crashPoints(part).ifPresent(note -> notes.add(prefix + note));
+    skippedFaults(part).ifPresent(note -> notes.add(prefix + note));
     part.tally()
         .statistics()
         .trends()
@@ -201,6 +204,21 @@ public record Summarizer(
           "%s%s did not audit every replica, so data that only one node has lost may be missed; see docs/reference/checks.md#audit"
               .formatted(prefix, CheckResult.count(partlyAudited, "valid run")));
     }
+  }
+
+  /// Reports a plan that does not fit an existing cluster, which skips the faults that would
+  /// endanger its majority.
+  private static Optional<String> skippedFaults(Part part) {
+    Coverage coverage = part.tally().statistics().coverage();
+    long planned =
+        coverage.skippedFaults()
+            + coverage.faults().values().stream().mapToLong(count -> count).sum();
+    return part.scope().deployment() == Deployment.RUNNING
+            && coverage.skippedFaults() * 10 > planned
+        ? Optional.of(
+            "%d of %d faults were skipped; the report of a run gives the reasons"
+                .formatted(coverage.skippedFaults(), planned))
+        : Optional.empty();
   }
 
   /// Says how likely this many runs are to miss a rare bug.

@@ -26,7 +26,7 @@ final class MilestoneNotesTest {
           Optional.empty());
 
   private static Coverage coverage(Map<Milestone, Long> milestones) {
-    return new Coverage(0, 0, 0, Map.of(), Map.of(), milestones);
+    return new Coverage(0, 0, 0, Map.of(), 0, Map.of(), milestones);
   }
 
   @Test

@@ -180,7 +180,7 @@ final class OwnTestExampleTest {
             .run();
 
     result.assertValid();
-    assertThat(result.folder().resolve("events.jsonl")).content().contains("\"files\"");
+    assertThat(result.folder().resolve("history.jsonl")).content().contains("\"files\"");
     assertThat(log).content().startsWith("inject\n").endsWith("heal\n");
   }
 

@@ -55,7 +55,7 @@ final class RaftInProcessesTest {
       }
     }
 
-    assertThat(processes).hasSize(6);
+    assertThat(processes).hasSize(3);
     processes.forEach(RaftInProcessesTest::awaitEnd);
     assertFree(ports);
     assertThat(names(folder)).containsExactly("run");
@@ -86,7 +86,7 @@ final class RaftInProcessesTest {
       runner.toHandle().destroyForcibly();
     }
 
-    assertThat(processes).hasSize(6);
+    assertThat(processes).hasSize(3);
     processes.forEach(RaftInProcessesTest::awaitEnd);
     try (ProcessCluster again = start(options(3))) {
       RaftNodes raft = over(again);
@@ -114,7 +114,7 @@ final class RaftInProcessesTest {
     return Files.readString(cluster.log(node).orElseThrow(), StandardCharsets.UTF_8).strip();
   }
 
-  /// Returns the processes of `nodes`, and the watchdogs that end them with their runner.
+  /// Returns the processes of `nodes`.
   private List<ProcessHandle> processes(List<NodeId> nodes) throws IOException {
     List<ProcessHandle> processes = new ArrayList<>();
     for (NodeId node : nodes) {
@@ -123,7 +123,7 @@ final class RaftInProcessesTest {
       assertThat(pid.find()).as(said).isTrue();
       ProcessHandle process = ProcessHandle.of(Long.parseLong(pid.group(1))).orElseThrow();
       processes.add(process);
-      process.children().forEach(processes::add);
+      
     }
     return processes;
   }

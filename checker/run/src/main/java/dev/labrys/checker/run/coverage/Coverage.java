@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /// @param leaderChanges the number of terms with a leader after the first of each run
 /// @param snapshots the number of snapshots that nodes were seen to take or install
 /// @param faults how often each kind of fault was injected, by its name
+/// @param skippedFaults the number of planned faults that were not injected
 /// @param situations how often each situation was reached in simulation, by its name
 /// @param milestones how often servers reached each milestone that could be observed
 public record Coverage(
@@ -25,9 +26,10 @@ public record Coverage(
     long restarts,
     long snapshots,
     Map<String, Long> faults,
+    long skippedFaults,
     Map<String, Long> situations,
     Map<Milestone, Long> milestones) {
-  public static final Coverage NONE = new Coverage(0, 0, 0, Map.of(), Map.of(), Map.of());
+  public static final Coverage NONE = new Coverage(0, 0, 0, Map.of(), 0, Map.of(), Map.of());
 
   public static Coverage of(RunEvents events) {
     List<RecordedFault> injected =
@@ -47,6 +49,7 @@ public record Coverage(
             .collect(
                 Collectors.groupingBy(
                     fault -> fault.fault().kind(), TreeMap::new, Collectors.counting())),
+        events.faults().size() - injected.size(),
         events.entries(Entry.Reached.class).reversed().stream()
             .<Map<String, Long>>map(Entry.Reached::situations)
             .findFirst()
@@ -118,6 +121,7 @@ public record Coverage(
         restarts + other.restarts,
         snapshots + other.snapshots,
         sum(faults, other.faults),
+        skippedFaults + other.skippedFaults,
         sum(situations, other.situations),
         sum(milestones, other.milestones));
   }
