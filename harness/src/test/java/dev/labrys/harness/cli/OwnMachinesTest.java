@@ -143,7 +143,7 @@ final class OwnMachinesTest {
               "--links",
               "kernel",
               "--time",
-              "61s");
+              "64s");
       try {
         awaitFilter(hosts, runner);
         hosts.run(2, "ip", "link", "set", "eth0", "down");
@@ -174,7 +174,7 @@ final class OwnMachinesTest {
               "--links",
               "kernel",
               "--time",
-              "61s");
+              "64s");
       try {
         awaitFilter(hosts, runner);
       } finally {

@@ -163,7 +163,7 @@ final class RunningClusterTest {
                 folder.resolve("faults.txt"),
                 "100ms..50s %s\n".formatted(faults.get(kill % faults.size())));
         Process runner =
-            hosts.labrys("run", file.toString(), "--faults", schedule.toString(), "--time", "60s");
+            hosts.labrys("run", file.toString(), "--faults", schedule.toString(), "--time", "64s");
         try {
           await(() -> hasUndoCommand() || !runner.isAlive());
           assertThat(runner.isAlive()).as(() -> Hosts.output(runner)).isTrue();
