@@ -1,5 +1,6 @@
 package dev.labrys.cluster.host;
 
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,16 +30,16 @@ public final class ApiProcess extends Process {
 
   public ApiProcess() throws IOException {}
 
-  /// Without a flush, the reader of a pipe would wait for up to a second.
-  private static final class Sink extends PipedOutputStream {
+  /// The writing end of a pipe. Without a flush, the reader would wait for up to a second.
+  private static final class Sink extends FilterOutputStream {
     Sink(PipedInputStream reader) throws IOException {
-      super(reader);
+      super(new PipedOutputStream(reader));
     }
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-      super.write(bytes, offset, length);
-      flush();
+      out.write(bytes, offset, length);
+      out.flush();
     }
   }
 
