@@ -121,7 +121,8 @@ await_healthy() { for pod in etcd-{0,1,2}; do await 180 is_healthy "$pod"; done;
 
 # Replaces pods, which resets the delay with which Kubernetes restarts their containers.
 replace() {
-  admin delete pod "$@" >/dev/null
+  # With several names, kubectl may wait forever for a pod that has been replaced already.
+  for pod; do admin delete pod "$pod" >/dev/null; done
   await_healthy
 }
 
@@ -180,7 +181,7 @@ END
 test_stale_reads() {
   cluster_file stale '' 'set: {reads: local}'
   echo '2s..15s isolate:target=n1' >stale.txt
-  labrys 1 stale.log run stale.yaml --faults stale.txt --time 25s --workload register
+  labrys 1 stale.log run stale.yaml --faults stale.txt --time 26s --workload register
   expect stale.log '^INVALID'
 }
 
@@ -189,7 +190,7 @@ test_replacement() {
   isolated=$(pid etcd-0)
   echo '1s..55s isolate:target=n1' >replacement.txt
   cluster_file all '' 'allow-majority-loss: yes'
-  start_run all.yaml replacement.txt replacement.log 70s
+  start_run all.yaml replacement.txt replacement.log 75s
   # A replacement during the injection would make it fail.
   await 120 sh -c 'grep -q IN_FORCE runs/replacement/*/history.jsonl'
   admin delete pod etcd-1 >/dev/null
@@ -247,7 +248,7 @@ END
 }
 
 clean_up() {
-  jobs -p | xargs --no-run-if-empty kill -KILL
+  jobs -p | xargs --no-run-if-empty kill -KILL || true
   rm -r "$work/secrets"
   kubectl delete namespace db >/dev/null
   kubectl delete persistentvolumes --selector test=db >/dev/null

@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
 /// Plays a plan on a cluster, through its [Nemesis].
 record ClusterEnvironment(
     Nemesis nemesis,
+    CommandFaults commands,
     Cluster cluster,
     List<NodeId> nodes,
     Timeline timeline,
@@ -25,11 +26,12 @@ record ClusterEnvironment(
     return clock.nowNanos();
   }
 
+  /// The plan waits for a command on a halted node, because the restart of that node has to.
   @Override
   public void at(long timeNanos, Runnable task) {
     clock.at(
         timeNanos,
-        () -> false,
+        commands::isRunningOnHaltedNode,
         () -> {
           if (!nemesis.isOver()) {
             task.run();

@@ -194,6 +194,11 @@ final class CommandFaults {
                 && (own.injection.isPresent() || reconciler.shouldServe(own.node)));
   }
 
+  /// Returns whether a command is running on a node that a fault keeps down.
+  boolean isRunningOnHaltedNode() {
+    return active.values().stream().anyMatch(own -> own.isRunning && own.isNodeHalted);
+  }
+
   /// Returns the commands that have begun, and have not been healed.
   List<Fault> active() {
     return active.values().stream().map(own -> own.fault).toList();

@@ -10,7 +10,9 @@ import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultDescription;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
@@ -256,6 +258,15 @@ public final class Fault {
         effects,
         longestDelayNanos(),
         find(FaultOption.TIMER_RATE).map(rate -> Math.abs(rate.millionths())).orElse(0L));
+  }
+
+  /// Returns the name by which a run accounts for this fault, if it was requested as `name`. A
+  /// command counts by its own name, so that another can't stand in for it.
+  public String accountedAs(String name) {
+    return find(FaultOption.NAME)
+        .filter(command -> !command.equals(Runbook.Declaration.ANY))
+        .map(command -> Entry.CommandEnded.faultName(command.family()))
+        .orElse(name);
   }
 
   /// Returns the maximum delay that this fault adds to a message or a sync. Its effects can outlast

@@ -166,8 +166,8 @@ final class MajorityGuard {
         });
   }
 
-  /// Notes that a fault has been healed, after which its nodes have to catch up.
-  void onHealed() {
+  /// Notes that the nodes may have to catch up, as they do after a fault, or after an earlier run.
+  void expectRecovery() {
     recoveryDeadline = timeline.nowNanos() + MAX_RECOVERY_NANOS;
   }
 

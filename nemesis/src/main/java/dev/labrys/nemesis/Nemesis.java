@@ -145,11 +145,12 @@ public final class Nemesis {
       throw new IllegalStateException("a nemesis plays only one plan");
     }
     PlanEnvironment environment =
-        new ClusterEnvironment(this, cluster, nodes, timeline, clock, operations, onDone);
+        new ClusterEnvironment(this, commands, cluster, nodes, timeline, clock, operations, onDone);
     played = Optional.of(new PlanRun(plan, seed, environment));
     // Find out whether the nodes report their status before any fault makes them unresponsive.
     timeline.perform("probe status", Reconciler.TIMEOUT, leaders::find, _ -> {});
 
+    guard.expectRecovery();
     played.get().begin();
   }
 
@@ -576,7 +577,7 @@ public final class Nemesis {
             : Optional.of(fault.describe(phase == FaultPhase.BEGINS ? nodes : List.of()));
     recorded.set(entry);
     if (phase == FaultPhase.HEALED) {
-      guard.onHealed();
+      guard.expectRecovery();
     }
     recorder.accept(new Entry.FaultChanged(entry, phase, description, detail));
     listener.accept(incident);

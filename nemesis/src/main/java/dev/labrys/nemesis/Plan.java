@@ -328,7 +328,8 @@ public record Plan(List<Step> steps, Ending ending) {
   public Map<String, List<Fault>> faultsByName() {
     Map<String, List<Fault>> faults = new LinkedHashMap<>();
     BiConsumer<String, Fault> add =
-        (name, fault) -> faults.computeIfAbsent(name, _ -> new ArrayList<>()).add(fault);
+        (name, fault) ->
+            faults.computeIfAbsent(fault.accountedAs(name), _ -> new ArrayList<>()).add(fault);
     steps.forEach(step -> forEachFault(step, add));
     ending.permanent().forEach(fault -> add.accept(fault.kind().toString(), fault));
     return faults;

@@ -474,7 +474,8 @@ public final class Run {
         for (int attempt = 0;
             attempt < MAX_INJECTIONS
                 && !shouldStop.getAsBoolean()
-                && FaultCoverage.missing(recorder.events()).contains(selection.name());
+                && FaultCoverage.missing(recorder.events())
+                    .contains(selection.faults().getFirst().accountedAs(selection.name()));
             attempt++) {
           int entry = nemesis.newEntry();
           Future<Incident> injection =

@@ -13,7 +13,6 @@ import dev.labrys.history.record.Setup;
 import dev.labrys.history.record.Tolerance;
 import dev.labrys.history.record.Topology;
 import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.workload.WorkloadPlan;
 import java.util.ArrayList;
@@ -122,10 +121,8 @@ public final class RunContext {
   private static List<String> recordedKinds(List<Fault> faults) {
 
     return faults.stream()
-        .map(Fault::kind)
-        .map(FaultKind::recordedAs)
+        .map(fault -> fault.accountedAs(fault.kind().recordedAs().toString()))
         .distinct()
-        .map(FaultKind::toString)
         .toList();
   }
 

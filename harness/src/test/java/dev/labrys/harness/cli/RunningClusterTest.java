@@ -113,7 +113,11 @@ final class RunningClusterTest {
       Path file = hosts.describe("etcd", 2379, "allow-faults: hosts\n");
       Address first = new Address(hosts.address(1), 2379);
       await(() -> post(first, "/v3/kv/put", "{\"key\":\"%s\",\"value\":\"%1$s\"}", "labrys"));
-      String[] options = {"--time", "12s", "--faults", "split:layout=bridge"};
+      // One of these links is the leader's, which causes an election.
+      Path bridges =
+          Files.writeString(
+              folder.resolve("bridges.txt"), "1s..6s cut:links=n1<>n2\n7s..12s cut:links=n2<>n3");
+      String[] options = {"--time", "23s", "--faults", bridges.toString()};
 
       CommandLineResult right = run(file, options);
       Files.writeString(

@@ -90,7 +90,12 @@ public sealed interface Entry {
   /// A command of the system file has returned.
   ///
   /// @param family the name of the command, without the value of `each`
-  record CommandEnded(String family, boolean hasSucceeded) implements Entry {}
+  record CommandEnded(String family, boolean hasSucceeded) implements Entry {
+    /// Returns the name of the fault that runs the commands of a family.
+    public static String faultName(String family) {
+      return "command:name=" + family;
+    }
+  }
 
   /// The fault with the ID `fault` is a step of a user's fault, which injects it again when it is
   /// repeated.

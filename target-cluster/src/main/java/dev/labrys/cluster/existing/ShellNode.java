@@ -187,8 +187,13 @@ final class ShellNode implements ExistingNode {
             hostData().isPresent()
                 ? Optional.empty()
                 : Optional.of(
-                    "this needs 'data' in %s, and 'kill' and 'start' under 'commands'"
-                        .formatted(file.file().getFileName())));
+                    "this needs %s in %s"
+                        .formatted(
+                            file.data().isEmpty()
+                                ? "the field 'data'"
+                                : "'kill' and 'start' under 'commands', with which a host can"
+                                      + " restore the files by itself,",
+                            file.file().getFileName())));
   }
 
   private Optional<String> signalProblem() {

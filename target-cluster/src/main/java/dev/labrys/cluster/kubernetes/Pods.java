@@ -150,6 +150,10 @@ public final class Pods implements ExistingNodes {
   }
 
   private boolean isDeleted(PodView pod) {
+    if (nodes.values().stream()
+        .noneMatch(node -> !node.isGone() && node.pod().uid().equals(pod.uid()))) {
+      return true;
+    }
     try {
       return api.find(pod.name())
           .map(found -> new PodView(found, selection))

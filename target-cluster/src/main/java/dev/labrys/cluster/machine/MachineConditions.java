@@ -202,7 +202,9 @@ public final class MachineConditions implements Closeable {
         throw e;
       }
       kill.perform();
-      remarks.add("restored the original files: " + e.getMessage());
+      remarks.add(
+          "restored the original files, because %s did not start with the damaged ones"
+              .formatted(node));
       archive.restore(node);
       onRepair.accept(node);
       start.perform();

@@ -85,7 +85,8 @@ public interface MachineNode {
     try {
       return command.mergingErrors().timeout(timeout).interruptible().output();
     } catch (ExternalCommand.FailedException e) {
-      throw new IOException("the command %s: %s".formatted(e.reason(), e.lastOutput()), e);
+      throw new IOException(
+          "the command " + e.reason() + (e.lastOutput().isEmpty() ? "" : ": " + e.lastOutput()), e);
     }
   }
 }

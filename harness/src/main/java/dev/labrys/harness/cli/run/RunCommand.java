@@ -114,6 +114,10 @@ public final class RunCommand implements Callable<Integer> {
     Path parent = terminal.folder(output.out());
     Experiment experiment = experiment();
 
+    if (output.keepsData() && !experiment.cluster().hosts().isEmpty()) {
+      throw CommandFailure.usage(
+          "the data of nodes on other hosts is not collected: omit --keep-data");
+    }
     RunFolder folder = RunFolder.create(parent, experiment.name(), Instant.now());
     Run run =
         Run.of(experiment, folder, drivers)

@@ -368,8 +368,8 @@ public enum Field {
   SETUP_RUN(
       "setup.run",
       COMMAND,
-      "Instead, a command with the placeholders of `start`. It runs in the node's container or"
-          + " namespace, with its environment. It is skipped for a cluster file."),
+      "Instead, a command with the placeholders of `start`, and `{pid}` while the node runs. It"
+          + " runs where the node does, with its environment. It is skipped for a cluster file."),
   SETUP_ON(
       "setup.on",
       STRING.orElse("one"),
@@ -412,7 +412,7 @@ public enum Field {
       "commands.effects",
       LIST,
       "Any of `may-crash`, `may-depose-leader`, `changes-membership`, `fails-writes`,"
-          + " `delays-writes` and `cuts-off-clients`."),
+          + " `delays-writes`, `cuts-off-clients`, `corrupts-data` and `loses-durable-data`."),
   COMMANDS_CRASH_MESSAGE(
       "commands.crash-message",
       STRING,

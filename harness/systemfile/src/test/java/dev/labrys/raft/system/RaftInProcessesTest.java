@@ -123,7 +123,6 @@ final class RaftInProcessesTest {
       assertThat(pid.find()).as(said).isTrue();
       ProcessHandle process = ProcessHandle.of(Long.parseLong(pid.group(1))).orElseThrow();
       processes.add(process);
-      
     }
     return processes;
   }

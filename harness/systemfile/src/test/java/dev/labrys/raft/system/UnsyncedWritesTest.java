@@ -106,8 +106,7 @@ final class UnsyncedWritesTest {
       driver.heal();
 
       assertThat(driver.details(FaultPhase.HEALED))
-          .anySatisfy(
-              detail -> assertThat(detail).contains("restored the original files", "is corrupt"));
+          .anySatisfy(detail -> assertThat(detail).contains("restored the original files"));
     }
     assertThat(three.raft().read(down)).isEqualTo(RaftNodes.found(1));
   }

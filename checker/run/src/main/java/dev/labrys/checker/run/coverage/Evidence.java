@@ -205,7 +205,9 @@ public record Evidence(Set<Subject> expected, Set<Subject> observed, Map<String,
             events.entries(Entry.CommandEnded.class).stream()
                 .map(end ->
                     ofAttempt(
-                        Subject.Kind.COMMAND, "command:name=" + end.family(), end.hasSucceeded())),
+                        Subject.Kind.COMMAND,
+                        Entry.CommandEnded.faultName(end.family()),
+                        end.hasSucceeded())),
             events.entries(Entry.RolloutEnded.class).stream()
                 .map(end -> ofAttempt(Subject.Kind.ROLLOUT, end.kind(), end.hasSucceeded())))
         .reduce(NONE, Evidence::plus);

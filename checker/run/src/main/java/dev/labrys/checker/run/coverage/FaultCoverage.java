@@ -251,9 +251,11 @@ public final class FaultCoverage {
   /// Returns the requested faults or groups of faults that were never injected.
   private List<String> neverInjected(Predicate<RecordedFault> counts) {
     Set<String> injected =
-        faults.stream()
-            .filter(counts)
-            .map(fault -> fault.fault().kind())
+        Stream.concat(
+                faults.stream().filter(counts).map(fault -> fault.fault().kind()),
+                events.entries(Entry.CommandEnded.class).stream()
+                    .filter(Entry.CommandEnded::hasSucceeded)
+                    .map(command -> Entry.CommandEnded.faultName(command.family())))
             .collect(Collectors.toSet());
     return events.setup().requestedFaults().entrySet().stream()
         .filter(requested -> Collections.disjoint(requested.getValue(), injected))
