@@ -30,9 +30,9 @@ final class CommandPlanTest {
         extends: etcd
         start-timeout: 5s
         commands:
-          flaky: {run: 'true', undo: "sh -c '%s'"}
+          flaky: {run: "sh -c 'mkdir $0/first || touch $0/second' %s", undo: "%s"}
         """
-            .formatted(undo));
+            .formatted(folder, undo));
     Files.writeString(
         folder.resolve("plan.yaml"),
         """
@@ -54,7 +54,7 @@ final class CommandPlanTest {
 
   @Test
   void oneUnluckyRunDoesNotSpoilTheNight() throws IOException {
-    CommandLineResult result = night("! mkdir " + folder.resolve("failed"));
+    CommandLineResult result = night("test -e " + folder.resolve("second"));
 
     assertThat(result.exitCode()).as("%s", result).isZero();
     assertThat(result.err()).contains("1 valid, 1 inconclusive");
@@ -95,7 +95,7 @@ final class CommandPlanTest {
         name: mine
         extends: etcd
         commands:
-          delete-log: {run: "sh -c 'sleep 3; rm -r $0/member/wal' {data}", effects: [loses-durable-data]}
+          delete-log: {run: "sh -c 'sleep 3; rm -r $0/data/member/wal' {data}", effects: [loses-durable-data]}
         """);
     Files.writeString(
         folder.resolve("plan.yaml"),
