@@ -87,11 +87,16 @@ final class MajorityGuard {
     BestEffort.forEachInParallel(
         asked,
         node -> {
+          if (committed >= 0 && !Await.until(ANSWER_TIMEOUT, () -> hasReached(node, committed))) {
+            unfit.put(node, node + " has not caught up");
+          }
+        });
+    // This comes last, so that no answer grows old while another node catches up.
+    BestEffort.forEachInParallel(
+        asked,
+        node -> {
           if (!cluster.answers(node, ANSWER_TIMEOUT)) {
             unfit.put(node, node + " does not answer");
-          } else if (committed >= 0
-              && !Await.until(ANSWER_TIMEOUT, () -> hasReached(node, committed))) {
-            unfit.put(node, node + " has not caught up");
           }
         });
     return unfit;
