@@ -87,7 +87,9 @@ final class MajorityGuard {
     BestEffort.forEachInParallel(
         asked,
         node -> {
-          if (committed >= 0 && !Await.until(ANSWER_TIMEOUT, () -> hasReached(node, committed))) {
+          if (committed >= 0
+              && cluster.answers(node, ANSWER_TIMEOUT)
+              && !Await.until(ANSWER_TIMEOUT, () -> hasReached(node, committed))) {
             unfit.put(node, node + " has not caught up");
           }
         });

@@ -50,12 +50,13 @@ final class MajorityGuardTest {
     simulation.run(4 * SECOND);
 
     cluster.act(NodeAction.KILL, N3);
-    simulation.run(6 * SECOND);
+    // The first fault waits for half a minute, which also postpones the second.
+    simulation.run(28 * SECOND);
     assertThat(incidents).extracting(Incident::phase).containsExactly(FaultPhase.MISSED);
     assertThat(missed()).containsExactly("n3 does not answer");
 
     cluster.act(NodeAction.START, N3);
-    simulation.run(12 * SECOND);
+    simulation.run(16 * SECOND);
     assertThat(cluster.state(N1)).isEqualTo(NodeState.STOPPED);
   }
 
