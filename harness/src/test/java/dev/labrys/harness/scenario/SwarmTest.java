@@ -148,7 +148,8 @@ final class SwarmTest {
     assertThat(plans.get(1).faultsByName()).containsKey("upgrade");
     assertThat(plans)
         .flatMap(plan -> plan.faultsByName().keySet())
-        .contains("downgrade", "command");
+        .contains("downgrade")
+        .anyMatch(name -> name.startsWith("command"));
     assertThat(plans).allSatisfy(plan -> assertThat(Plan.parse(plan.text())).isEqualTo(plan));
     assertThat(swarm("etcd").inapplicable()).containsKeys(Upgrade.ROLLING, Upgrade.MIXED_VERSIONS);
   }

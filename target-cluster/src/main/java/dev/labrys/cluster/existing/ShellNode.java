@@ -192,7 +192,7 @@ final class ShellNode implements ExistingNode {
                             file.data().isEmpty()
                                 ? "the field 'data'"
                                 : "'kill' and 'start' under 'commands', with which a host can"
-                                      + " restore the files by itself,",
+                                    + " restore the files by itself,",
                             file.file().getFileName())));
   }
 
