@@ -102,6 +102,28 @@ final class OwnMachinesTest {
 
   @Test
   @Tag("night-clusters")
+  void hostsMayShareTheirFolder() throws IOException {
+    try (Hosts hosts = Hosts.start(folder)) {
+      String shared = hosts.all("root@%2$s:" + Files.createDirectory(folder.resolve("shared")));
+      assertThat(
+              Hosts.output(
+                  hosts.labrys(
+                      "run",
+                      "etcd",
+                      "--hosts",
+                      shared,
+                      "--links",
+                      "kernel",
+                      "--faults",
+                      "none",
+                      "--time",
+                      "3s")))
+          .contains("\nVALID  ");
+    }
+  }
+
+  @Test
+  @Tag("night-clusters")
   void refusalNamesTheHostAndThePrivilege() throws IOException {
     try (Hosts hosts = Hosts.start(folder)) {
       assertThat(Hosts.output(run(hosts, "etcd", "guest", inTurns("disk-full:target=n1"))))

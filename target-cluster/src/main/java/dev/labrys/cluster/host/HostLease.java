@@ -59,7 +59,7 @@ public final class HostLease implements Closeable {
   }
 
   /// @param parent the folder of the host in which to create that of the lease
-  /// @param label selects the lease among the [#leftovers]
+  /// @param label selects the lease among the [#leftovers]; those of `run` include `run+suffix`
   /// @param timeout the time within which everything is undone if the heartbeats stop
   public HostLease(Host host, Path parent, String label, Duration timeout) {
     this.host = host;
@@ -221,7 +221,8 @@ public final class HostLease implements Closeable {
   public static Leftovers leftovers(Host host, Path parent, String label) {
     Pattern line =
         Pattern.compile(
-            "(?m)^(held|abandoned) (%s@(\\w+))$".formatted(Pattern.quote(PREFIX + label)));
+            "(?m)^(held|abandoned) (%s(?:\\+[\\w.-]+)?@(\\w+))$"
+                .formatted(Pattern.quote(PREFIX + label)));
     return scope -> {
       List<Leftovers.Leftover> found = new ArrayList<>();
       for (MatchResult lease :

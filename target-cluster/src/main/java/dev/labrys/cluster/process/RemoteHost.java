@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Another machine, on which a run starts nodes. Closing it removes everything that the run has
 /// left there.
@@ -43,11 +42,7 @@ public record RemoteHost(HostLease lease, String address, String runner) impleme
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final int MAX_PORT_ATTEMPTS = 100;
 
-  /// The labels of leases. Packet filters match whole addresses, so a run that uses them needs the
-  /// host to itself.
-  private static final String SHARED = "run";
-
-  private static final String EXCLUSIVE = "run-exclusive";
+  private static final String LABEL = "run";
 
   /// A host as the user names it: an SSH destination, optionally followed by a colon and a
   /// directory.
@@ -95,33 +90,35 @@ public record RemoteHost(HostLease lease, String address, String runner) impleme
 
   private static RemoteHost connect(Name name, boolean isExclusive) throws IOException {
     RemoteShell shell = RemoteShell.ssh(name.destination());
-    HostLease lease =
-        new HostLease(
-            shell, name.folder(), isExclusive ? EXCLUSIVE : SHARED, HostLease.DEFAULT_TIMEOUT);
+    Closeable opened = shell;
     try {
       Matcher connection = CONNECTION.matcher(shell.run(HOST.command("describe", name.folder())));
       if (!connection.find()) {
         throw new IOException(
             "its SSH server does not set SSH_CONNECTION, from which Labrys takes its address");
       }
+      String address = connection.group(2);
+      // Packet filters match whole addresses, and hosts may share their folder.
+      String label = isExclusive ? LABEL + "+" + address.replace(':', '-') : LABEL;
+      HostLease lease = new HostLease(shell, name.folder(), label, HostLease.DEFAULT_TIMEOUT);
+      RemoteHost host = new RemoteHost(lease, address, connection.group(1));
+      opened = host;
       if (isExclusive) {
         lease.acquireExclusively();
       } else {
         lease.acquire();
       }
-      return new RemoteHost(lease, connection.group(2), connection.group(1));
+      return host;
     } catch (IOException e) {
-      BestEffort.closeAfter(e, new RemoteHost(lease, "", ""));
+      BestEffort.closeAfter(e, opened);
       throw new IOException(
           "can't use the host %s: %s".formatted(name.destination(), ExternalCommand.cause(e)), e);
     }
   }
 
   /// Returns what runs have left on a host, which the caller must close.
-  public static List<Leftovers> leftovers(Name name, Host host) {
-    return Stream.of(EXCLUSIVE, SHARED)
-        .map(label -> HostLease.leftovers(host, name.folder(), label))
-        .toList();
+  public static Leftovers leftovers(Name name, Host host) {
+    return HostLease.leftovers(host, name.folder(), LABEL);
   }
 
   /// Checks that the nodes on this host can connect to proxies on this machine. Otherwise, a

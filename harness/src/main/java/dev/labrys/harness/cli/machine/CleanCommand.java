@@ -171,7 +171,7 @@ public final class CleanCommand implements Callable<Integer> {
     try (Closeable _ = () -> BestEffort.forEach(shells, Host::close)) {
       for (RemoteHost.Name name : hosts.stream().map(RemoteHost.Name::parse).toList()) {
         shells.add(RemoteShell.ssh(name.destination()));
-        sources.addAll(RemoteHost.leftovers(name, shells.getLast()));
+        sources.add(RemoteHost.leftovers(name, shells.getLast()));
       }
       removeAll(sources);
     }
