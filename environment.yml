@@ -3,9 +3,8 @@
 name: labrys
 channels: [conda-forge, nodefaults]
 dependencies:
-  # The ready-made systems, the SDKs, and their debuggers.
-  - go-nocgo=1.26
-  - rust=1.95
+  # The Python SDK, the debugger for Go, and systems under test.
+  - python=3.15
   - delve>=1.26
   - consul
   - docker-compose

@@ -45,23 +45,17 @@
   </modules>
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- The application requires Java 25. The libraries override this with 21. -->
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Makes the jars reproducible. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <version.junit>6.1.3</version.junit>
     <version.assertj>3.27.7</version.assertj>
     <version.jspecify>1.0.1</version.jspecify>
-    <version.error-prone>2.50.0</version.error-prone>
-    <version.nullaway>0.14.3</version.nullaway>
-    <version.archunit>1.5.0</version.archunit>
-    <!-- Where the exec plugin finds java and jlink. No toolchain is selected if Maven itself runs on JDK 25. -->
-    <jdk.bin>${java.home}/bin/</jdk.bin>
-    <jdk.missing>Labrys needs a JDK 25 or newer. Run ./labrys, which prints the command that installs one on this system.</jdk.missing>
+    <version.error-prone>2.53.0</version.error-prone>
+    <version.nullaway>0.14.4</version.nullaway>
+    <version.archunit>1.5.1</version.archunit>
     <!-- Mutation tests are not bound to a phase unless -Pmutation is given. -->
     <pit.phase>none</pit.phase>
-    <!-- PIT ignores the selected toolchain, and forks the JDK that runs Maven. -->
-    <pit.jvm>${java.home}/bin/java</pit.jvm>
     <!-- If true, FormatTest reformats files instead of failing. -->
     <tidy.fix>false</tidy.fix>
     <!-- Most tests are too short to benefit from the optimizing compiler. -->
@@ -73,17 +67,17 @@
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Whether randomized tests run all of their cases. -->
     <test.full>false</test.full>
-    <version.jackson>2.22.3</version.jackson>
-    <version.jackson-annotations>2.22</version.jackson-annotations>
+    <version.jackson>3.3.0</version.jackson>
+    <version.jackson-annotations>2.23</version.jackson-annotations>
     <version.picocli>4.7.7</version.picocli>
     <version.snakeyaml-engine>3.2</version.snakeyaml-engine>
     <version.toxiproxy-java>2.1.11</version.toxiproxy-java>
-    <version.mima>2.4.36</version.mima>
-    <version.fabric8>7.9.0</version.fabric8>
-    <version.maven>3.9.11</version.maven>
-    <version.gson>2.13.1</version.gson>
+    <version.mima>2.4.48</version.mima>
+    <version.fabric8>8.0.0</version.fabric8>
+    <version.maven>3.9.16</version.maven>
+    <version.gson>2.15.0</version.gson>
     <version.testcontainers>2.0.5</version.testcontainers>
-    <version.slf4j>2.0.17</version.slf4j>
+    <version.slf4j>2.0.20</version.slf4j>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -171,7 +165,7 @@
         <version>${project.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${version.jackson}</version>
       </dependency>
@@ -181,13 +175,8 @@
         <version>${version.jackson-annotations}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
-        <version>${version.jackson}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.fasterxml.jackson.datatype</groupId>
-        <artifactId>jackson-datatype-jdk8</artifactId>
         <version>${version.jackson}</version>
       </dependency>
       <dependency>
@@ -239,7 +228,7 @@
       <dependency>
         <groupId>org.codehaus.plexus</groupId>
         <artifactId>plexus-utils</artifactId>
-        <version>3.6.0</version>
+        <version>3.6.4</version>
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
@@ -266,21 +255,21 @@
       <dependency>
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
-        <version>1.19.0</version>
+        <version>1.23.0</version>
       </dependency>
       <dependency>
         <groupId>com.deque.html.axe-core</groupId>
         <artifactId>selenium</artifactId>
-        <version>4.11.0</version>
+        <version>4.14.1</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
-        <version>1.5.9</version>
+        <version>3.0.9</version>
         <!-- These would change the class path of the main code, which Maven would then compile again. -->
         <exclusions>
           <exclusion>
-            <groupId>com.fasterxml.jackson.core</groupId>
+            <groupId>tools.jackson.core</groupId>
             <artifactId>*</artifactId>
           </exclusion>
           <exclusion>
@@ -356,7 +345,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.3</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -384,11 +373,6 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.3.0</version>
-        </plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
@@ -408,7 +392,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- Labrys calls the C library, and Testcontainers loads a native library. -->
             <argLine>--enable-native-access=ALL-UNNAMED ${test.jvm}</argLine>
@@ -443,7 +427,7 @@
         <plugin>
           <groupId>org.jreleaser</groupId>
           <artifactId>jreleaser-maven-plugin</artifactId>
-          <version>1.22.0</version>
+          <version>1.26.0</version>
           <configuration>
             <configFile>harness/release/jreleaser.yml</configFile>
           </configuration>
@@ -451,7 +435,7 @@
         <plugin>
           <groupId>org.pitest</groupId>
           <artifactId>pitest-maven</artifactId>
-          <version>1.30.0</version>
+          <version>1.30.2</version>
           <configuration>
             <targetClasses>
               <param>dev.labrys.*</param>
@@ -465,7 +449,6 @@
               <param>CSV</param>
             </outputFormats>
             <timestampedReports>false</timestampedReports>
-            <jvm>${pit.jvm}</jvm>
             <!-- The minimum percentage of killed mutants. -->
             <mutationThreshold>85</mutationThreshold>
           </configuration>
@@ -491,13 +474,12 @@
             </goals>
             <configuration>
               <rules>
-                <!-- The JDK that runs Maven. Code is compiled and tested with the toolchain below. -->
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>${jdk.missing}</message>
+                  <version>[25,)</version>
+                  <message>Labrys needs a JDK 25 or newer. Set JAVA_HOME to one, or run ./labrys, which says how to install one.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.6.3,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <!-- These rules keep the build reproducible. reactorModuleConvergence is omitted because it breaks -pl. -->
                 <requirePluginVersions/>
@@ -633,59 +615,6 @@
       </build>
     </profile>
     <profile>
-      <!-- If Maven runs on an older JDK, the exec plugin finds programs through the toolchain. -->
-      <id>another-jdk</id>
-      <activation>
-        <jdk>(,25)</jdk>
-      </activation>
-      <properties>
-        <jdk.bin/>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Fails before the toolchains plugin does, whose message cannot be changed. -->
-                <id>find-jdk</id>
-                <inherited>false</inherited>
-                <goals>
-                  <goal>enforce</goal>
-                </goals>
-                <configuration>
-                  <rules>
-                    <evaluateBeanshell>
-                      <condition>new ProcessBuilder(new String[] {"sh", "${project.basedir}/labrys", "--java-home"}).start().waitFor() == 0</condition>
-                      <message>${jdk.missing}</message>
-                    </evaluateBeanshell>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>select-jdk-25</id>
-                <goals>
-                  <goal>select-jdk-toolchain</goal>
-                </goals>
-                <configuration>
-                  <!-- Finds an installed JDK without a toolchains.xml, preferring LTS releases. A plain 25 would not match
-                       25.0.1. -->
-                  <version>[25,)</version>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- Builds the release archive, which needs no installed Java. -->
       <id>release</id>
       <modules>
@@ -700,7 +629,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>
@@ -713,7 +642,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.11.3</version>
+            <version>3.12.0</version>
             <configuration>
               <doclint>none</doclint>
               <quiet>true</quiet>

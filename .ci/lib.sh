@@ -4,8 +4,6 @@
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/labrys-ci
 tools=$cache/tools
 export PATH=$tools/bin:$PATH:/usr/sbin:/sbin
-# conda-forge's Go disables cgo, with which adapters become shared libraries.
-export CGO_ENABLED=1 CC=gcc
 
 fail() {
   echo "${0##*/}: $*" >&2

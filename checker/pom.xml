@@ -11,8 +11,6 @@
   <name>${project.artifactId}</name>
   <description>Checks histories for linearizability, and explains violations.</description>
   <properties>
-    <!-- Users of this library may still be on Java 21. -->
-    <maven.compiler.release>21</maven.compiler.release>
   </properties>
   <dependencies>
     <dependency>

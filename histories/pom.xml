@@ -11,8 +11,6 @@
   <name>${project.artifactId}</name>
   <description>Histories, their file formats, and the record of a run.</description>
   <properties>
-    <!-- Users of this library may still be on Java 21. -->
-    <maven.compiler.release>21</maven.compiler.release>
   </properties>
   <dependencies>
     <dependency>
@@ -20,18 +18,13 @@
       <artifactId>labrys-sdk</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
       <!-- Only the record of a run needs this and the next one. -->
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jdk8</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -24,7 +24,7 @@ jobs:
       - name: Run the gate
         # The script installs packages, and the tests create namespaces and loop devices.
         run: |
-          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
+          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "RUSTUP_HOME=$HOME/.rustup" .ci/run
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

@@ -24,7 +24,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/prerequisites
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/night ${{ matrix.area }}
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "RUSTUP_HOME=$HOME/.rustup" .ci/night ${{ matrix.area }}
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

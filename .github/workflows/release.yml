@@ -30,6 +30,10 @@ jobs:
         uses: actions/checkout@v6
         with:
           persist-credentials: false
+      - &setup-maven
+        uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - &setup-java
         uses: actions/setup-java@v5
         with:
@@ -38,6 +42,8 @@ jobs:
       - run: cargo install mdbook --locked --version "$(sed -n 's/.*- mdbook=//p' environment.yml)"
       - name: Build
         id: build
+        env:
+          CC: gcc-14 # the first with C23
         run: |
           mvn -B -ntp -Dmaven.test.skip -Prelease -pl harness/release -am package
           echo "version=$(harness/release/sync.py --print version)" >>"$GITHUB_OUTPUT"
@@ -61,7 +67,7 @@ jobs:
       - *setup-java
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26'
+          go-version: '1.27'
           cache: false
       - run: harness/release/sync.py --check
       - name: Check that the POM matches the repository and the tag
@@ -92,6 +98,7 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0
+      - *setup-maven
       - *setup-java
       - uses: actions/download-artifact@v8
         with:

@@ -1,4 +1,4 @@
-// DEPS com.google.code.gson:gson:2.11.0
+// DEPS com.google.code.gson:gson:2.15.0
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.labrys.cluster.Address;

@@ -1,6 +1,6 @@
 module example.com/kv
 
-go 1.22
+go 1.27
 
 require example.com/raft v0.0.0
 

@@ -36,7 +36,7 @@ jobs:
       # Replace the next two steps with those that build or pull your image.
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26'
+          go-version: '1.27'
       - name: Build the image
         run: |
           CGO_ENABLED=0 go build -o kv .

@@ -11,8 +11,6 @@
   <name>${project.artifactId}</name>
   <description>JUnit assertions for histories.</description>
   <properties>
-    <!-- Users of the assertions may still be on Java 21. -->
-    <maven.compiler.release>21</maven.compiler.release>
   </properties>
   <dependencies>
     <dependency>

@@ -53,7 +53,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>java</id>
@@ -62,7 +62,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${jdk.bin}jlink</executable>
+              <executable>${java.home}/bin/jlink</executable>
               <commandlineArgs>--add-modules ${release.java-modules} --strip-java-debug-attributes --no-header-files --no-man-pages --compress zip-6 --output "${project.build.directory}/java"</commandlineArgs>
             </configuration>
           </execution>
@@ -73,7 +73,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${jdk.bin}java</executable>
+              <executable>${java.home}/bin/java</executable>
               <commandlineArgs>--enable-native-access=ALL-UNNAMED -cp %classpath dev.labrys.harness.systemfile.Stub "${project.build.directory}/stub"</commandlineArgs>
             </configuration>
           </execution>
@@ -106,7 +106,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${jdk.bin}javadoc</executable>
+              <executable>${java.home}/bin/javadoc</executable>
               <commandlineArgs>-quiet -notimestamp -Xdoclint:none -cp %classpath -sourcepath "${release.root}/sdk/java/src/main/java" -d "${project.build.directory}/javadoc" dev.labrys.sdk dev.labrys.sdk.node dev.labrys.sdk.server</commandlineArgs>
             </configuration>
           </execution>
@@ -117,7 +117,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${jdk.bin}java</executable>
+              <executable>${java.home}/bin/java</executable>
               <commandlineArgs>-cp %classpath dev.labrys.harness.cli.Labrys completion</commandlineArgs>
               <outputFile>${project.build.directory}/share/bash-completion/completions/labrys</outputFile>
             </configuration>
@@ -129,7 +129,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${jdk.bin}java</executable>
+              <executable>${java.home}/bin/java</executable>
               <commandlineArgs>-cp %classpath dev.labrys.harness.cli.Labrys manual</commandlineArgs>
               <outputFile>${project.build.directory}/share/man/man1/labrys.1</outputFile>
             </configuration>
@@ -139,7 +139,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>license-maven-plugin</artifactId>
-        <version>2.7.1</version>
+        <version>2.11.0</version>
         <executions>
           <execution>
             <id>third-party</id>
@@ -200,7 +200,7 @@
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.1</version>
+        <version>2.9.3</version>
         <executions>
           <execution>
             <id>bill-of-materials</id>
@@ -220,7 +220,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
-        <version>3.7.1</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>archive</id>

@@ -11,8 +11,6 @@
   <name>${project.artifactId}</name>
   <description>Renders verdicts and runs as text, HTML and JSON.</description>
   <properties>
-    <!-- Users of labrys-junit, which depends on this library, may still be on Java 21. -->
-    <maven.compiler.release>21</maven.compiler.release>
   </properties>
   <dependencies>
     <dependency>
@@ -24,7 +22,7 @@
       <artifactId>labrys-checker</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>

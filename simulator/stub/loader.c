@@ -52,7 +52,7 @@ static struct image load(const char *path) {
           "is not an x86-64 ELF file");
   real(pread64, fd, (long)headers, sizeof headers, elf.e_phoff);
   long base = elf.e_type == ET_DYN ? take_addresses(1l << 32) : 0;
-  struct image image = {base, base + elf.e_entry, 0, elf.e_phnum, NULL};
+  struct image image = {base, base + elf.e_entry, 0, elf.e_phnum, nullptr};
   for (Elf64_Phdr *p = headers; p < headers + elf.e_phnum; p++) {
     if (p->p_type == PT_INTERP) image.interpreter = (char *)base + p->p_vaddr;
     if (p->p_type == PT_LOAD && !p->p_offset) image.headers = base + p->p_vaddr + elf.e_phoff;

@@ -123,7 +123,7 @@ static long return_from_handler(void) {
   struct signal_frame *frame = (void *)(REGISTER(RSP) - sizeof(void *));
   memcpy(trapped->uc_mcontext.gregs, frame->context.uc_mcontext.gregs, sizeof(gregset_t));
   memcpy(trapped->uc_mcontext.fpregs, frame->fpu, fpu_bytes());
-  change_mask(SIG_SETMASK, (uint64_t *)&frame->context.uc_sigmask, NULL);
+  change_mask(SIG_SETMASK, (uint64_t *)&frame->context.uc_sigmask, nullptr);
   return REGISTER(RAX);
 }
 
@@ -156,7 +156,7 @@ long signal_call(long number, const long a[6]) {
   case SYS_sigaltstack: return exchange(&current->signal_stack, a[0], a[1], sizeof(stack_t));
   case SYS_rt_sigprocmask: return change_mask(a[0], (void *)a[1], (void *)a[2]);
   case SYS_rt_sigreturn: return return_from_handler();
-  case SYS_rt_sigsuspend: return unblock(a[0]) ? -EINTR : await_signal(0, NULL);
+  case SYS_rt_sigsuspend: return unblock(a[0]) ? -EINTR : await_signal(0, nullptr);
   case SYS_ppoll: return unblock(a[3]) ? -EINTR : forward(number, a);
   case SYS_epoll_pwait: return unblock(a[4]) ? -EINTR : forward(number, a);
   case SYS_pselect6: return a[5] && unblock(*(long *)a[5]) ? -EINTR : forward(number, a);
@@ -167,7 +167,7 @@ long signal_call(long number, const long a[6]) {
   case SYS_rt_sigtimedwait:
     current->awaited_info = (void *)a[1];
     return await_signal(*(uint64_t *)a[0], (void *)a[2]);
-  case SYS_pause: return await_signal(0, NULL);
+  case SYS_pause: return await_signal(0, nullptr);
   case SYS_tkill: return send_to(threads + ((int)a[0] - box->pid), a[1]);
   case SYS_tgkill: return send_to(threads + ((int)a[1] - box->pid), a[2]);
   default: return forward(number, a);

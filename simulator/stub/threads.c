@@ -64,7 +64,7 @@ long start_thread(long flags, long stack, int *parent_id, int *child_id, long tl
 
 void wake_thread(struct thread *t, long result) {
   *SLOT(t) = (struct slot){.result = result};
-  t->futex = NULL;
+  t->futex = nullptr;
   t->awaited_signals = 0;
 }
 
@@ -134,7 +134,7 @@ static int64_t wake_time(const struct thread *t) {
 static struct thread *choose_thread(void) {
   for (;;) {
     route_signals();
-    struct thread *chosen = NULL;
+    struct thread *chosen = nullptr;
     int64_t next = NEVER, runnable = 0;
     FOR_THREADS(t) {
       int64_t time = wake_time(t);

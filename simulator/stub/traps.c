@@ -62,7 +62,7 @@ static long system_call(long number, const long a[6]) {
     return a[0] & CLONE_THREAD ? start_thread(a[0], a[1], (int *)a[2], (int *)a[3], a[4])
                                : start_process(a[0], a[1], (int *)a[3]);
   case SYS_fork:
-  case SYS_vfork: return start_process(0, 0, NULL);
+  case SYS_vfork: return start_process(0, 0, nullptr);
   case SYS_exit: return box->thread_count == 1 ? forward(SYS_exit_group, a) : end_thread();
   case SYS_set_tid_address: current->clear_on_exit = (int *)a[0]; return THREAD_ID(current);
   case SYS_gettid: return THREAD_ID(current);
@@ -111,7 +111,7 @@ static void on_system_call(int signal, siginfo_t *info, void *context) {
   box->now += CALL_NANOS;
   current->number = info->si_syscall;
   current->unblocked_signals = 0;
-  current->remainder = NULL;
+  current->remainder = nullptr;
   long args[6] = {REGISTER(RDI), REGISTER(RSI), REGISTER(RDX),
                   REGISTER(R10), REGISTER(R8),  REGISTER(R9)};
   long result = system_call(current->number, args);

@@ -7,7 +7,7 @@ library:
 # The exceptions only raise errors of the library.
 adapter-functions: 'main\.(?!check\(|logger\.)'
 needs:
-  go: "install Go 1.26 or later; see https://go.dev/dl"
+  go: "install Go 1.27 or later; see https://go.dev/dl"
 build: [sh, "{here}/build.sh", "{library}", "{coverage}", "{patches}"]
 driver: adapter
 simulate: "{build}/node"

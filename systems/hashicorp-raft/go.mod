@@ -1,8 +1,6 @@
 module node
 
-go 1.20
-
-require github.com/hashicorp/raft v1.7.3
+go 1.27
 
 require (
 	github.com/armon/go-metrics v0.4.1 // indirect
@@ -17,6 +15,9 @@ require (
 	golang.org/x/sys v0.13.0 // indirect
 )
 
-require labrys.invalid/labrys/labrys-go v0.1.0
+require (
+	github.com/hashicorp/raft v1.7.3
+	labrys.invalid/labrys/labrys-go v0.1.0
+)
 
 replace labrys.invalid/labrys/labrys-go => ../../sdk/go

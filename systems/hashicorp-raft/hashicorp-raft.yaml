@@ -7,7 +7,7 @@ library:
 # The exception only raises errors of the library.
 adapter-functions: 'main\.(?!fatal\()'
 needs:
-  go: "install Go 1.20 or later; see https://go.dev/dl"
+  go: "install Go 1.27 or later; see https://go.dev/dl"
 build: [sh, "{here}/build.sh", "{library}", "{coverage}", "{patches}"]
 driver: adapter
 simulate: ["{build}/tool"]

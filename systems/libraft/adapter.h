@@ -43,11 +43,11 @@ static inline raft_index storage_last_index(const struct storage *storage)
     return storage->offset + storage->count;
 }
 
-/* Returns NULL if the entry is missing or compacted. */
+/* Returns nullptr if the entry is missing or compacted. */
 const struct raft_entry *storage_entry(const struct storage *storage, raft_index index);
 /* Returns 0 if the term is unknown. */
 raft_term storage_term(const struct storage *storage, raft_index index);
-/* Returns NULL if there is no snapshot. The caller owns the result. */
+/* Returns nullptr if there is no snapshot. The caller owns the result. */
 struct raft_snapshot *storage_snapshot(const struct storage *storage);
 
 void storage_open(struct storage *storage);

@@ -26,5 +26,5 @@ else
 fi
 
 # CFLAGS=-fsanitize=address prints the stack of a segmentation fault.
-exec gcc -O1 -g ${CFLAGS:-} -o "$output" -I"$here/../../sdk/c" \
+exec gcc -std=gnu23 -O1 -g ${CFLAGS:-} -o "$output" -I"$here/../../sdk/c" \
   "$here/../../sdk/c/labrys.c" "$here/node.c" "$here/storage.c" "$here/codec.c" "$@"

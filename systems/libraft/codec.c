@@ -14,7 +14,7 @@
 
 static uint64_t code_number(struct codec *codec, uint64_t number)
 {
-    if (codec->output == NULL) {
+    if (codec->output == nullptr) {
         return labrys_take_number(&codec->input);
     }
     labrys_put_number(codec->output, number);
@@ -23,7 +23,7 @@ static uint64_t code_number(struct codec *codec, uint64_t number)
 
 static struct labrys_bytes code_bytes(struct codec *codec, struct labrys_bytes bytes)
 {
-    if (codec->output == NULL) {
+    if (codec->output == nullptr) {
         labrys_take_record(&codec->input, &bytes);
     } else {
         labrys_put_record(codec->output, bytes);
@@ -39,7 +39,7 @@ struct raft_buffer copy_buffer(struct labrys_bytes bytes)
 static void code_buffer(struct codec *codec, struct raft_buffer *buffer)
 {
     struct labrys_bytes bytes = code_bytes(codec, bytes_of(*buffer));
-    if (codec->output == NULL) {
+    if (codec->output == nullptr) {
         *buffer = copy_buffer(bytes);
     }
 }
@@ -47,8 +47,8 @@ static void code_buffer(struct codec *codec, struct raft_buffer *buffer)
 /* Decoded entries point into one batch, which is a copy of the remaining input. */
 void code_entries(struct codec *codec, struct raft_entry **entries, unsigned *count)
 {
-    void *batch = NULL;
-    if (NUMBER(*count) > 0 && codec->output == NULL) {
+    void *batch = nullptr;
+    if (NUMBER(*count) > 0 && codec->output == nullptr) {
         *entries = labrys_alloc(*count * sizeof **entries);
         codec->input.data = batch = copy_buffer(codec->input).base;
     }
@@ -57,7 +57,7 @@ void code_entries(struct codec *codec, struct raft_entry **entries, unsigned *co
         NUMBER(entry.term);
         NUMBER(entry.type);
         struct labrys_bytes data = code_bytes(codec, bytes_of(entry.buf));
-        if (batch != NULL) {
+        if (batch != nullptr) {
             entry.buf = (struct raft_buffer){(void *)data.data, data.size};
             entry.batch = batch;
             (*entries)[i] = entry;
@@ -70,13 +70,13 @@ static void code_configuration(struct codec *codec, struct raft_configuration *c
     uint64_t count = code_number(codec, configuration->n);
     for (uint64_t i = 0; i < count; i++) {
         struct raft_server server = {.address = ""};
-        if (codec->output != NULL) {
+        if (codec->output != nullptr) {
             server = configuration->servers[i];
         }
         NUMBER(server.id);
         NUMBER(server.role);
         struct labrys_bytes address = code_bytes(codec, labrys_string(server.address));
-        if (codec->output == NULL) {
+        if (codec->output == nullptr) {
             raft_configuration_add(configuration, server.id, (const char *)address.data, server.role);
         }
     }
@@ -84,7 +84,7 @@ static void code_configuration(struct codec *codec, struct raft_configuration *c
 
 void code_snapshot(struct codec *codec, struct raft_snapshot *snapshot)
 {
-    if (codec->output == NULL) {
+    if (codec->output == nullptr) {
         snapshot->bufs = labrys_alloc(sizeof *snapshot->bufs);
         snapshot->n_bufs = 1;
     }

@@ -61,7 +61,7 @@ static void push(struct queue *queue, struct pending pending)
 {
     struct pending *copy = labrys_alloc(sizeof *copy);
     *copy = pending;
-    *(queue->first == NULL ? &queue->first : &queue->last->next) = copy;
+    *(queue->first == nullptr ? &queue->first : &queue->last->next) = copy;
     queue->last = copy;
 }
 
@@ -94,7 +94,7 @@ static void report_configuration(raft_index index, const char *encoded)
         }
         server = role + 1;
     }
-    labrys_config(index, &voters, NULL);
+    labrys_config(index, &voters, nullptr);
 }
 
 static void report_entries(const struct node *node, raft_index from)
@@ -127,12 +127,12 @@ static void report_state(struct node *node)
             voters.ids[voters.count++] = (int)raft->configuration.servers[i].id;
         }
     }
-    labrys_voters(&voters, NULL);
+    labrys_voters(&voters, nullptr);
     labrys_state(raft->current_term, (int)raft->voted_for, role_of(raft), raft->commit_index);
     /* Barriers and configurations are applied without a call to the state machine. */
     while (node->reported_applied < raft->last_applied) {
         const struct raft_entry *entry = storage_entry(&node->storage, ++node->reported_applied);
-        if (entry != NULL) {
+        if (entry != nullptr) {
             labrys_apply(node->reported_applied, hash_of(entry->type, entry->buf));
             if (entry->type == RAFT_CHANGE) {
                 node->applied_configuration = hash_of(RAFT_CHANGE, entry->buf);
@@ -288,13 +288,13 @@ static int io_load(struct raft_io *io, raft_term *term, raft_id *vote,
     /* The library takes ownership of the entries, so it gets a copy. */
     struct labrys_buffer encoded = {0};
     unsigned count = 0;
-    *entries = NULL;
+    *entries = nullptr;
     code_entries(&(struct codec){.output = &encoded}, &storage->entries, &storage->count);
     code_entries(&(struct codec){.input = labrys_contents(&encoded)}, entries, &count);
     labrys_free(encoded.data);
     *entry_count = count;
 
-    if (*snapshot != NULL) {
+    if (*snapshot != nullptr) {
         labrys_snapshot(storage->snapshot_index, storage->snapshot_term);
         node->applied_configuration = hash_of_configuration(*snapshot);
     }
@@ -330,7 +330,7 @@ static int io_send(struct raft_io *io, struct raft_io_send *request,
     labrys_send((int)message->server_id, labrys_contents(&data), &summary);
     labrys_free(data.data);
     check_storage(node);
-    if (callback != NULL) {
+    if (callback != nullptr) {
         push(&node->ready, (struct pending){.kind = SEND, .request = request, .sent = callback});
     }
     return 0;
@@ -356,7 +356,7 @@ static int io_truncate(struct raft_io *io, raft_index index)
     struct node *node = io->impl;
     report_state(node);
     labrys_truncate(index);
-    storage_write(&node->storage, index, NULL, 0);
+    storage_write(&node->storage, index, nullptr, 0);
     return 0;
 }
 
@@ -423,7 +423,7 @@ static void complete(struct node *node, struct pending pending)
 /* Ends every handler. Callbacks must not run inside the library call that requested them. */
 static void finish(struct node *node)
 {
-    while (node->ready.first != NULL) {
+    while (node->ready.first != nullptr) {
         complete(node, pop(&node->ready));
     }
     if (node->raft.state == RAFT_UNAVAILABLE) {
@@ -554,7 +554,7 @@ static const struct raft_server *find_server(const struct raft *raft, int id)
             return &raft->configuration.servers[i];
         }
     }
-    return NULL;
+    return nullptr;
 }
 
 /* Starts the next single-server change towards `voters`. Returns 0 if none is needed. */
@@ -569,16 +569,16 @@ static int change_members(struct node *node, const struct labrys_nodes *voters)
     for (int i = 0; i < voters->count; i++) {
         raft_id id = (raft_id)voters->ids[i];
         const struct raft_server *server = find_server(raft, voters->ids[i]);
-        if (server == NULL || server->role != RAFT_VOTER) {
-            int error = server == NULL ? raft_add(raft, change, id, address_of(id).text, NULL)
-                                       : raft_assign(raft, change, id, RAFT_VOTER, NULL);
+        if (server == nullptr || server->role != RAFT_VOTER) {
+            int error = server == nullptr ? raft_add(raft, change, id, address_of(id).text, nullptr)
+                                       : raft_assign(raft, change, id, RAFT_VOTER, nullptr);
             return error == 0 ? RAFT_BUSY : error;
         }
     }
     for (unsigned i = 0; i < raft->configuration.n; i++) {
         raft_id id = raft->configuration.servers[i].id;
         if (!labrys_contains(voters, (int)id)) {
-            int error = raft_remove(raft, change, id, NULL);
+            int error = raft_remove(raft, change, id, nullptr);
             return error == 0 ? RAFT_BUSY : error;
         }
     }
@@ -589,7 +589,7 @@ static void on_members_committed(struct raft_barrier *request, int status)
 {
     struct call *call = (struct call *)request;
     if (status == 0) {
-        labrys_ok(call->id, NULL);
+        labrys_ok(call->id, nullptr);
     } else {
         labrys_unknown(call->id, raft_strerror(status));
     }
@@ -617,9 +617,9 @@ static void on_transfer(void *self, uint64_t id, int target)
 {
     struct node *node = self;
     struct raft_transfer *transfer = labrys_alloc(sizeof *transfer);
-    int error = raft_transfer(&node->raft, transfer, (raft_id)target, NULL);
+    int error = raft_transfer(&node->raft, transfer, (raft_id)target, nullptr);
     if (error == 0) {
-        labrys_ok(id, NULL);
+        labrys_ok(id, nullptr);
     } else {
         reject(node, id, error);
     }

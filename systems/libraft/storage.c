@@ -11,13 +11,13 @@ const struct raft_entry *storage_entry(const struct storage *storage, raft_index
 {
     return index > storage->offset && index <= storage_last_index(storage)
                ? &storage->entries[index - storage->offset - 1]
-               : NULL;
+               : nullptr;
 }
 
 raft_term storage_term(const struct storage *storage, raft_index index)
 {
     const struct raft_entry *entry = storage_entry(storage, index);
-    if (entry != NULL) {
+    if (entry != nullptr) {
         return entry->term;
     }
     return index == storage->snapshot_index ? storage->snapshot_term : 0;
@@ -26,7 +26,7 @@ raft_term storage_term(const struct storage *storage, raft_index index)
 struct raft_snapshot *storage_snapshot(const struct storage *storage)
 {
     if (storage->snapshot.size == 0) {
-        return NULL;
+        return nullptr;
     }
     struct raft_snapshot *snapshot = labrys_alloc(sizeof *snapshot);
     code_snapshot(&(struct codec){.input = labrys_contents(&storage->snapshot)}, snapshot);
@@ -68,7 +68,7 @@ static void put_entries(struct labrys_buffer *file, raft_index index,
 static void load_record(struct storage *storage, struct labrys_bytes record)
 {
     raft_index index = labrys_take_number(&record);
-    struct raft_entry *entries = NULL;
+    struct raft_entry *entries = nullptr;
     unsigned count = 0;
     code_entries(&(struct codec){.input = record}, &entries, &count);
     set_entries(storage, index, entries, count);
@@ -89,7 +89,7 @@ static void rewrite_log(const struct storage *storage)
 /* Removes all entries, so that the log continues after the snapshot. */
 static void reset_log(struct storage *storage)
 {
-    set_entries(storage, 1, NULL, 0);
+    set_entries(storage, 1, nullptr, 0);
     storage->offset = storage->snapshot_index;
     rewrite_log(storage);
 }

@@ -1,9 +1,9 @@
 module labrys/nats
 
-go 1.26.0
+go 1.27
 
 require (
-	github.com/nats-io/nats.go v1.55.0
+	github.com/nats-io/nats.go v1.56.0
 	labrys/gateway v0.0.0
 )
 

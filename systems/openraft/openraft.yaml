@@ -6,7 +6,7 @@ library:
   versions: ["0.9", "0.10"]
 adapter-functions: "node::"
 needs:
-  cargo: "install Rust 1.91 or later; see https://rustup.rs"
+  cargo: "install Rust 1.100 or later; see https://rustup.rs"
 build: [sh, "{here}/build.sh", "{leaders-per-term}", "{library}", "{cache}", "{coverage}", "{patches}"]
 driver: adapter
 simulate: "{build}/node"

@@ -1,6 +1,6 @@
 module labrys/rabbitmq
 
-go 1.24
+go 1.27
 
 require (
 	github.com/rabbitmq/amqp091-go v1.17.0

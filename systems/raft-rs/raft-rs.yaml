@@ -6,7 +6,7 @@ library:
   versions: ["0.7"]
 adapter-functions: "node::"
 needs:
-  cargo: "install Rust 1.91 or later; see https://rustup.rs"
+  cargo: "install Rust 1.100 or later; see https://rustup.rs"
 build: [sh, "{here}/../_build/rust-crate/build.sh", "{here}", raft, "{library}", "{cache}", "{coverage}", "{patches}"]
 driver: adapter
 simulate: "{build}/node"

@@ -3,7 +3,7 @@
 name: rust-lab
 description: a Raft from the Rust version of the MIT labs
 needs:
-  cargo: "install Rust 1.91 or later; see https://rustup.rs"
+  cargo: "install Rust 1.100 or later; see https://rustup.rs"
 build: [sh, "{here}/build.sh", "{raft-directory}", "{cache}"]
 start: "{build}/node {number} {client} {events} {through} {snapshot-entries} {all}"
 member-format: "{dial}"

@@ -1,6 +1,6 @@
 module example.com/raft/labrys
 
-go 1.22
+go 1.27
 
 require labrys.invalid/labrys/labrys-go v0.1.0
 

@@ -1,6 +1,6 @@
 module mutate
 
-go 1.26
+go 1.27
 
 require labrys.invalid/labrys/labrys-go v0.1.0
 

@@ -1,6 +1,6 @@
 # docs/reference/system-file.md in Labrys describes all fields.
 name: @SYSTEM@
-needs: {python3: install Python 3.8 or newer}
+needs: {python3: install Python 3.15 or newer}
 # Keeps the copy of the SDK in .labrys up to date.
 vendor-sdk: python
 driver: adapter

@@ -1,7 +1,7 @@
 # docs/reference/system-file.md in Labrys describes all fields.
 name: @SYSTEM@
 needs:
-  cargo: "install Rust 1.91 or later; see https://rustup.rs"
+  cargo: "install Rust 1.100 or later; see https://rustup.rs"
 # Keeps the copy of the SDK in .labrys up to date.
 vendor-sdk: rust
 # {cache} survives between commands, so only what you have changed is compiled again.

@@ -10,7 +10,7 @@ if found=$(command -v "$prebuilt"); then
 elif command -v go >/dev/null; then
   CGO_ENABLED=0 GOWORK=off go build -C "$1" -buildvcs=false -o "$PWD/gateway" .
 else
-  echo "the gateway is written in Go: install Go 1.26 or later, or put $prebuilt on the PATH" \
+  echo "the gateway is written in Go: install Go 1.27 or later, or put $prebuilt on the PATH" \
     "(see \"Without Go\" in docs/reference/systems.md)" >&2
   exit 1
 fi

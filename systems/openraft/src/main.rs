@@ -318,7 +318,7 @@ fn refuse<E: Error + TryAsRef<ForwardToLeader>>(error: RaftError<E>) -> Reply {
 }
 
 fn encode(value: &impl Serialize) -> Vec<u8> {
-    postcard::to_stdvec(value).unwrap()
+    postcard::to_vec(value).unwrap()
 }
 
 fn decode<T: DeserializeOwned>(data: &[u8]) -> T {

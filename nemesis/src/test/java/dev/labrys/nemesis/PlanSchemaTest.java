@@ -3,13 +3,10 @@ package dev.labrys.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
+import com.networknt.schema.Error;
 import com.networknt.schema.InputFormat;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.labrys.history.record.node.Situation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,13 +16,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
 
 /// Generates the schema of plans from the tables of the parser, and checks that the two agree.
 final class PlanSchemaTest {
@@ -91,8 +90,8 @@ final class PlanSchemaTest {
     assertThatIllegalArgumentException().isThrownBy(() -> PlanReader.read(yaml, Duration.ZERO));
   }
 
-  static Set<ValidationMessage> errors(String yaml) {
-    return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+  static List<Error> errors(String yaml) {
+    return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
         .getSchema(new ObjectMapper().<JsonNode>valueToTree(schema()))
         .validate(yaml, InputFormat.YAML);
   }

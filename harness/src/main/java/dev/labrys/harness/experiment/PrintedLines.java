@@ -1,6 +1,5 @@
 package dev.labrys.harness.experiment;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.record.node.Observer;
 import dev.labrys.sdk.node.Output;
@@ -11,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.core.io.JsonStringEncoder;
 
 /// Collects the last lines that each simulated node has printed, for its log in the report.
 final class PrintedLines implements Observer {
@@ -29,7 +29,8 @@ final class PrintedLines implements Observer {
       String start = text.substring(0, Math.min(text.length(), MAX_LINE_LENGTH));
       log.add(
           "{\"nanos\":%d,\"event\":\"%s\"}"
-              .formatted(nanos, new String(JsonStringEncoder.getInstance().quoteAsString(start))));
+              .formatted(
+                  nanos, new String(JsonStringEncoder.getInstance().quoteAsCharArray(start))));
     }
   }
 

@@ -1,7 +1,5 @@
 package dev.labrys.harness.bench;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -15,6 +13,9 @@ import java.util.Locale;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /// Prints the results of a command, and appends them to a file as JSON lines with the date, commit
 /// and machine.
@@ -42,15 +43,15 @@ final class Results {
     out().printf(Locale.ROOT, "%-60s %,14.3f %s%n", subject, rounded, unit);
     out().flush();
     StringWriter line = new StringWriter();
-    try (JsonGenerator json = new JsonFactory().createGenerator(line)) {
+    try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), line)) {
       json.writeStartObject();
-      json.writeStringField("date", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
-      json.writeStringField("commit", commit);
-      json.writeStringField("machine", machine());
-      json.writeStringField("benchmark", command.name());
-      json.writeStringField("subject", subject);
-      json.writeNumberField("value", rounded);
-      json.writeStringField("unit", unit);
+      json.writeStringProperty("date", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
+      json.writeStringProperty("commit", commit);
+      json.writeStringProperty("machine", machine());
+      json.writeStringProperty("benchmark", command.name());
+      json.writeStringProperty("subject", subject);
+      json.writeNumberProperty("value", rounded);
+      json.writeStringProperty("unit", unit);
       json.writeEndObject();
     }
     Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);

@@ -3,8 +3,6 @@ package dev.labrys.harness.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.experiment.store.RunStore;
@@ -18,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 final class PerformanceTest {
   @TempDir private Path folder;
@@ -37,13 +37,13 @@ final class PerformanceTest {
             .readerFor(JsonNode.class)
             .<JsonNode>readValues(run.history().toFile())
             .readAll()) {
-      if (event.at("/value/phase").asText().equals("FINAL_READS")) {
+      if (event.at("/value/phase").asString().equals("FINAL_READS")) {
         break;
       }
       nanos = event.path("time").asLong();
-      if (event.path("type").asText().equals("invoke")) {
+      if (event.path("type").asString().equals("invoke")) {
         invocations.put(event.path("process"), nanos);
-      } else if (event.path("type").asText().equals("ok")) {
+      } else if (event.path("type").asString().equals("ok")) {
         latencies.add(nanos - invocations.getOrDefault(event.path("process"), nanos));
       }
     }

@@ -2,9 +2,6 @@ package dev.labrys.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.history.History;
 import dev.labrys.history.Seed;
@@ -20,6 +17,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /// Tests the JSON and HTML output of `labrys check`.
 final class CheckOutputTest {
@@ -144,12 +145,12 @@ final class CheckOutputTest {
   /// Returns every scalar of a document as `.field.field=value`.
   private static List<String> paths(String json) throws IOException {
     List<String> paths = new ArrayList<>();
-    try (JsonParser parser = new JsonFactory().createParser(json)) {
+    try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), json)) {
       while (parser.nextToken() != null) {
         JsonToken token = parser.currentToken();
         if (token.isScalarValue()) {
-          String pointer = parser.getParsingContext().pathAsPointer().toString();
-          paths.add(pointer.replaceAll("/\\d+", "").replace('/', '.') + "=" + parser.getText());
+          String pointer = parser.streamReadContext().pathAsPointer().toString();
+          paths.add(pointer.replaceAll("/\\d+", "").replace('/', '.') + "=" + parser.getString());
         }
       }
     }

@@ -1,9 +1,5 @@
 package dev.labrys.history.io;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.labrys.history.Limits;
 import dev.labrys.history.Value;
 import java.io.CharConversionException;
@@ -12,6 +8,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
 
 /// Parses Jepsen's operations in JSON, as elle-cli does: objects in one array, or one after
 /// another.
@@ -46,7 +47,7 @@ final class JsonNotation implements JepsenParser.Notation {
     this.source = source;
     values = new JsonValues(source);
     in = new EventBytes(stream);
-    parser = JsonlParser.FACTORY.createParser(in);
+    parser = JsonlParser.open(in);
   }
 
   @Override
@@ -62,12 +63,16 @@ final class JsonNotation implements JepsenParser.Notation {
         throw values.malformed(parser, "expected nothing after the ] of the history");
       }
       return token == null || token == JsonToken.END_ARRAY ? null : operation();
-    } catch (JsonProcessingException e) {
-      JsonLocation at = Objects.requireNonNullElse(e.getLocation(), parser.currentLocation());
+    } catch (JacksonIOException e) {
+      if (e.getCause() instanceof CharConversionException cause) {
+        throw values.malformed(parser, "expected UTF-8: " + cause.getMessage());
+      }
+      throw e.getCause();
+    } catch (JacksonException e) {
+      TokenStreamLocation at =
+          Objects.requireNonNullElse(e.getLocation(), parser.currentLocation());
       throw new MalformedHistoryException(
           source, at.getLineNr(), at.getColumnNr(), e.getOriginalMessage());
-    } catch (CharConversionException e) {
-      throw values.malformed(parser, "expected UTF-8: " + e.getMessage());
     }
   }
 
@@ -76,9 +81,9 @@ final class JsonNotation implements JepsenParser.Notation {
       throw values.malformed(
           parser, "expected an operation, such as {\"process\": 0, \"type\": \"invoke\"}");
     }
-    JsonLocation start = parser.currentTokenLocation();
+    TokenStreamLocation start = parser.currentTokenLocation();
     JepsenOp op = new JepsenOp(start.getLineNr(), start.getColumnNr());
-    for (String name; (name = parser.nextFieldName()) != null; ) {
+    for (String name; (name = parser.nextName()) != null; ) {
       if (parser.nextToken() != JsonToken.VALUE_NULL && !readField(op, name)) {
         throw values.malformed(parser, "\"" + name + "\" occurs twice");
       }

@@ -1,17 +1,16 @@
 package dev.labrys.history.io;
 
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.labrys.history.Limits;
 import dev.labrys.history.Value;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamLocation;
 
 /// Reads values from JSON. Types that JSON lacks are read from their `$…` encodings.
 final class JsonValues {
@@ -24,20 +23,21 @@ final class JsonValues {
   }
 
   /// Reads the value that starts at the current token.
-  Value value(JsonParser parser) throws IOException {
+  Value value(JsonParser parser) {
     return value(parser, 0);
   }
 
   /// Reads the current token as a string.
-  Value.Text text(JsonParser parser) throws IOException {
+  Value.Text text(JsonParser parser) {
     if (parser.currentToken() != JsonToken.VALUE_STRING) {
       throw malformed(parser, "expected a string");
     }
-    return pool.of(parser.getTextCharacters(), parser.getTextOffset(), parser.getTextLength());
+    return pool.of(
+        parser.getStringCharacters(), parser.getStringOffset(), parser.getStringLength());
   }
 
   /// Reads the current token as an integer.
-  long number(JsonParser parser) throws IOException {
+  long number(JsonParser parser) {
     if (parser.currentToken() != JsonToken.VALUE_NUMBER_INT
         || parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER) {
       throw malformed(parser, "expected a 64-bit integer");
@@ -45,7 +45,7 @@ final class JsonValues {
     return parser.getLongValue();
   }
 
-  private Value value(JsonParser parser, int depth) throws IOException {
+  private Value value(JsonParser parser, int depth) {
     if (depth > Limits.NESTING) {
       throw malformed(parser, "values nested deeper than " + Limits.NESTING);
     }
@@ -58,18 +58,18 @@ final class JsonValues {
       case VALUE_STRING -> text(parser);
       case START_ARRAY -> new Value.Sequence(items(parser, depth));
       case START_OBJECT -> object(parser, depth);
-      case END_ARRAY, END_OBJECT, FIELD_NAME, NOT_AVAILABLE, VALUE_EMBEDDED_OBJECT ->
+      case END_ARRAY, END_OBJECT, PROPERTY_NAME, NOT_AVAILABLE, VALUE_EMBEDDED_OBJECT ->
           throw malformed(parser, "expected a value");
     };
   }
 
-  private static Value integer(JsonParser parser) throws IOException {
+  private static Value integer(JsonParser parser) {
     return parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
-        ? new Value.Exact(parser.getText() + "N")
+        ? new Value.Exact(parser.getString() + "N")
         : Value.of(parser.getLongValue());
   }
 
-  private Value real(JsonParser parser) throws IOException {
+  private Value real(JsonParser parser) {
     double number = parser.getDoubleValue();
     if (!Double.isFinite(number)) {
       throw malformed(parser, "expected a number that a double can hold");
@@ -77,7 +77,7 @@ final class JsonValues {
     return new Value.Real(number);
   }
 
-  private List<Value> items(JsonParser parser, int depth) throws IOException {
+  private List<Value> items(JsonParser parser, int depth) {
     if (parser.currentToken() != JsonToken.START_ARRAY) {
       throw malformed(parser, "expected an array");
     }
@@ -88,8 +88,8 @@ final class JsonValues {
     return stack.popFrom(from);
   }
 
-  private Value object(JsonParser parser, int depth) throws IOException {
-    String name = parser.nextFieldName();
+  private Value object(JsonParser parser, int depth) {
+    String name = parser.nextName();
     if (name != null && name.startsWith("$")) {
       parser.nextToken();
       return special(parser, name, depth);
@@ -98,10 +98,9 @@ final class JsonValues {
   }
 
   /// Reads the fields of a plain object, with `parser` at its first name or at its end.
-  private Value.MapOf fields(JsonParser parser, Function<String, Value> key, int depth)
-      throws IOException {
+  private Value.MapOf fields(JsonParser parser, Function<String, Value> key, int depth) {
     Map<Value, Value> entries = new LinkedHashMap<>();
-    while (parser.currentToken() == JsonToken.FIELD_NAME) {
+    while (parser.currentToken() == JsonToken.PROPERTY_NAME) {
       Value name = key.apply(parser.currentName());
       parser.nextToken();
       put(parser, entries, name, value(parser, depth + 1));
@@ -111,11 +110,11 @@ final class JsonValues {
   }
 
   /// Reads the current object as the extras of an event. Its field names become keywords.
-  Value.MapOf extras(JsonParser parser) throws IOException {
+  Value.MapOf extras(JsonParser parser) {
     if (parser.currentToken() != JsonToken.START_OBJECT) {
       throw malformed(parser, "expected an object");
     }
-    String name = parser.nextFieldName();
+    String name = parser.nextName();
     if (name != null && name.startsWith("$")) {
       parser.nextToken();
       if (special(parser, name, 0) instanceof Value.MapOf extras) {
@@ -133,7 +132,7 @@ final class JsonValues {
   }
 
   /// Reads the value of `{"$name": …}`, with `parser` at the token after the colon.
-  private Value special(JsonParser parser, String name, int depth) throws IOException {
+  private Value special(JsonParser parser, String name, int depth) {
     Value value =
         switch (name) {
           case "$keyword" -> Value.keyword(text(parser).text());
@@ -158,7 +157,7 @@ final class JsonValues {
     return value;
   }
 
-  private Value character(JsonParser parser) throws IOException {
+  private Value character(JsonParser parser) {
     String text = text(parser).text();
     if (text.isEmpty() || text.codePointCount(0, text.length()) != 1) {
       throw malformed(parser, "expected a one-character string");
@@ -166,7 +165,7 @@ final class JsonValues {
     return new Value.Char(text.codePointAt(0));
   }
 
-  private Value exact(JsonParser parser) throws IOException {
+  private Value exact(JsonParser parser) {
     String literal = text(parser).text();
     if (!Numbers.isExact(literal)) {
       throw malformed(parser, "expected a number like 10N, 1/3 or 1.50M");
@@ -174,7 +173,7 @@ final class JsonValues {
     return new Value.Exact(literal);
   }
 
-  private Value special(JsonParser parser) throws IOException {
+  private Value special(JsonParser parser) {
     return switch (text(parser).text()) {
       case "NaN" -> new Value.Real(Double.NaN);
       case "Infinity" -> new Value.Real(Double.POSITIVE_INFINITY);
@@ -183,7 +182,7 @@ final class JsonValues {
     };
   }
 
-  private Value set(JsonParser parser, int depth) throws IOException {
+  private Value set(JsonParser parser, int depth) {
     Set<Value> items = new LinkedHashSet<>();
     for (Value item : items(parser, depth)) {
       if (!items.add(item)) {
@@ -193,7 +192,7 @@ final class JsonValues {
     return Value.set(items);
   }
 
-  private Value map(JsonParser parser, int depth) throws IOException {
+  private Value map(JsonParser parser, int depth) {
     if (parser.currentToken() != JsonToken.START_ARRAY) {
       throw malformed(parser, "expected an array of [key, value]");
     }
@@ -208,7 +207,7 @@ final class JsonValues {
     return new Value.MapOf(entries);
   }
 
-  private Value tagged(JsonParser parser, int depth) throws IOException {
+  private Value tagged(JsonParser parser, int depth) {
     List<Value> parts = items(parser, depth);
     if (parts.size() == 2 && parts.get(0) instanceof Value.Text tag) {
       return new Value.Tagged(tag.text(), parts.get(1));
@@ -218,7 +217,7 @@ final class JsonValues {
 
   /// Returns an exception for an error at the current token.
   MalformedHistoryException malformed(JsonParser parser, String problem) {
-    JsonLocation at = parser.currentTokenLocation();
+    TokenStreamLocation at = parser.currentTokenLocation();
     return new MalformedHistoryException(source, at.getLineNr(), at.getColumnNr(), problem);
   }
 }

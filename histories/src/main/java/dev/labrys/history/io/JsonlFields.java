@@ -1,12 +1,11 @@
 package dev.labrys.history.io;
 
-import com.fasterxml.jackson.core.JsonParser;
 import dev.labrys.history.Event;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import tools.jackson.core.JsonParser;
 
 /// Collects the fields of one JSONL line, in any order, and builds the event. Fields that are not
 /// defined for the event's type are kept in its extras.
@@ -53,13 +52,13 @@ final class JsonlFields {
   }
 
   /// Reads the object that starts at the current token.
-  Event event() throws IOException {
+  Event event() {
     presentFields = 0;
     key = Value.nil();
     value = Value.nil();
     targets = Value.nil();
     extras.clear();
-    for (String name; (name = parser.nextFieldName()) != null; ) {
+    for (String name; (name = parser.nextName()) != null; ) {
       parser.nextToken();
       read(name);
     }
@@ -81,7 +80,7 @@ final class JsonlFields {
     };
   }
 
-  private void read(String name) throws IOException {
+  private void read(String name) {
     switch (name) {
       case "type" -> type = text(TYPE, name);
       case "process" -> process = number(PROCESS, name);
@@ -111,12 +110,12 @@ final class JsonlFields {
     }
   }
 
-  private String text(int field, String name) throws IOException {
+  private String text(int field, String name) {
     markPresent(field, name);
     return values.text(parser).text();
   }
 
-  private long number(int field, String name) throws IOException {
+  private long number(int field, String name) {
     markPresent(field, name);
     return values.number(parser);
   }

@@ -1,12 +1,5 @@
 package dev.labrys.history.io;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import dev.labrys.history.Event;
 import dev.labrys.history.Limits;
 import dev.labrys.history.Value;
@@ -16,6 +9,15 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
 
 /// Parses the native format (see `docs/reference/history-format.md`).
 ///
@@ -52,8 +54,17 @@ final class JsonlParser implements EventSource {
     this.source = source;
     this.tail = tail;
     lines = new LineCounter(in, source);
-    parser = FACTORY.createParser(lines);
+    parser = open(lines);
     fields = new JsonlFields(source, parser);
+  }
+
+  /// Opens a parser, which reads the first bytes to detect their encoding.
+  static JsonParser open(InputStream in) throws IOException {
+    try {
+      return FACTORY.createParser(ObjectReadContext.empty(), in);
+    } catch (JacksonIOException e) {
+      throw e.getCause();
+    }
   }
 
   @Override
@@ -72,25 +83,28 @@ final class JsonlParser implements EventSource {
       Event event = fields.event();
       requireSameLine();
       return event;
-    } catch (JsonProcessingException e) {
-      JsonLocation at = Objects.requireNonNullElse(e.getLocation(), JsonLocation.NA);
+    } catch (JacksonIOException e) {
+      if (e.getCause() instanceof CharConversionException cause) {
+        throw new MalformedHistoryException(
+            source, line + 1, 1, "expected UTF-8: " + cause.getMessage());
+      }
+      throw e.getCause();
+    } catch (JacksonException e) {
+      TokenStreamLocation at = Objects.requireNonNullElse(e.getLocation(), TokenStreamLocation.NA);
       // An event that starts before the last line is not torn, even if the error is on that line.
       long errorLine = line > previousLine ? line : Math.max(1, at.getLineNr());
       return recover(errorLine, at, e.getOriginalMessage());
-    } catch (CharConversionException e) {
-      throw new MalformedHistoryException(source, line + 1, 1, "expected UTF-8: " + e.getMessage());
     }
   }
 
-  private void readHeader() throws IOException {
+  private void readHeader() {
     if (!startLine()) {
       throw new MalformedHistoryException(source, 1, 1, "is empty, expected " + header());
     }
-    if (!HEADER.equals(parser.nextFieldName())
-        || parser.nextToken() != JsonToken.VALUE_NUMBER_INT) {
+    if (!HEADER.equals(parser.nextName()) || parser.nextToken() != JsonToken.VALUE_NUMBER_INT) {
       throw fields.malformed("expected the header " + header());
     }
-    String version = parser.getText();
+    String version = parser.getString();
     if (!version.equals(Integer.toString(JsonlEncoder.VERSION))) {
       throw fields.malformed(
           "is written in version %s of the format; this program reads version %d"
@@ -108,7 +122,7 @@ final class JsonlParser implements EventSource {
   }
 
   /// Advances to the start of the next object, which must be on its own line.
-  private boolean startLine() throws IOException {
+  private boolean startLine() {
     JsonToken token = parser.nextToken();
     if (token == null) {
       return false;
@@ -130,7 +144,7 @@ final class JsonlParser implements EventSource {
     }
   }
 
-  private Event recover(long errorLine, JsonLocation at, String problem) throws IOException {
+  private Event recover(long errorLine, TokenStreamLocation at, String problem) throws IOException {
     if (!lines.isUnterminatedLastLine(errorLine)) {
       throw new MalformedHistoryException(source, at.getLineNr(), at.getColumnNr(), problem);
     }

@@ -1,9 +1,10 @@
 package dev.labrys.history.io;
 
-import com.fasterxml.jackson.core.JsonParser;
 import dev.labrys.history.Value;
-import java.io.IOException;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
 
 /// Converts values to and from JSON in the native history format, for use in other documents such
 /// as verdicts and logs.
@@ -19,13 +20,13 @@ public final class ValueJson {
 
   /// Parses a text that has exactly one value; empty if it is malformed.
   public static Optional<Value> parse(String json) {
-    try (JsonParser parser = JsonlParser.FACTORY.createParser(json)) {
+    try (JsonParser parser = JsonlParser.FACTORY.createParser(ObjectReadContext.empty(), json)) {
       if (parser.nextToken() == null) {
         return Optional.empty();
       }
       Value value = new JsonValues("JSON").value(parser);
       return parser.nextToken() == null ? Optional.of(value) : Optional.empty();
-    } catch (IOException | MalformedHistoryException e) {
+    } catch (JacksonException | MalformedHistoryException e) {
       return Optional.empty();
     }
   }

@@ -1,32 +1,30 @@
 package dev.labrys.history.record;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationContext;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.JsonSerializer;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializerProvider;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.node.POJONode;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.labrys.history.Event;
 import dev.labrys.history.Value;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.node.POJONode;
 
 /// Converts entries to and from the notes of a history. A note's label is the name of the entry,
 /// and its value has the entry's fields. Missing, unknown and mistyped fields are errors.
@@ -42,19 +40,21 @@ final class EntryCodec {
 
   private static final ObjectMapper MAPPER =
       JsonMapper.builder()
-          .addModule(new Jdk8Module())
           .addModule(
               new SimpleModule()
                   .addSerializer(Value.class, new ValueWriter())
                   .addDeserializer(Value.class, new ValueReader()))
-          .visibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE)
+          .changeDefaultVisibility(
+              rules -> rules.withIsGetterVisibility(JsonAutoDetect.Visibility.NONE))
           .enable(
               DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
               DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES,
-              DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-              DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+              DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+          .disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
+          .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
           .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
-          .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
+          .changeDefaultNullHandling(nulls -> nulls.withContentNulls(Nulls.FAIL))
           .build();
 
   private EntryCodec() {}
@@ -75,7 +75,11 @@ final class EntryCodec {
       throw new IllegalArgumentException(
           "unknown entry '%.40s' from '%.40s'".formatted(note.label(), note.source()));
     }
-    return (Entry) MAPPER.convertValue(toJava(note.value()), type);
+    try {
+      return (Entry) MAPPER.convertValue(toJava(note.value()), type);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 
   private static Value toValue(JsonNode json) {
@@ -86,7 +90,7 @@ final class EntryCodec {
         yield new Value.MapOf(fields);
       }
       case ARRAY -> new Value.Sequence(json.valueStream().map(EntryCodec::toValue).toList());
-      case STRING -> Value.of(json.textValue());
+      case STRING -> Value.of(json.stringValue());
       case NUMBER -> Value.of(json.longValue());
       case BOOLEAN -> Value.of(json.booleanValue());
       case POJO -> new Value.Tagged(VALUE_TAG, (Value) ((POJONode) json).getPojo());
@@ -112,17 +116,16 @@ final class EntryCodec {
   }
 
   /// Passes a value through the mapper unchanged.
-  private static final class ValueWriter extends JsonSerializer<Value> {
+  private static final class ValueWriter extends ValueSerializer<Value> {
     @Override
-    public void serialize(Value value, JsonGenerator json, SerializerProvider provider)
-        throws IOException {
+    public void serialize(Value value, JsonGenerator json, SerializationContext provider) {
       json.writeEmbeddedObject(value);
     }
   }
 
-  private static final class ValueReader extends JsonDeserializer<Value> {
+  private static final class ValueReader extends ValueDeserializer<Value> {
     @Override
-    public Value deserialize(JsonParser json, DeserializationContext context) throws IOException {
+    public Value deserialize(JsonParser json, DeserializationContext context) {
       return json.getEmbeddedObject() instanceof Value value
           ? value
           : (Value) context.handleUnexpectedToken(Value.class, json);

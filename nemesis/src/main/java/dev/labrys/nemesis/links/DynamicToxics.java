@@ -4,9 +4,6 @@ import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_NO_CONTENT;
 import static java.net.HttpURLConnection.HTTP_OK;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.Links;
 import dev.labrys.nemesis.links.LinkProxy.Config;
@@ -17,6 +14,10 @@ import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Toxics on the Labrys Toxiproxy, added and removed as needed: one for each impaired direction.
 final class DynamicToxics implements Toxics {
@@ -92,8 +93,8 @@ final class DynamicToxics implements Toxics {
   private void clear(Stream stream) throws IOException {
     Response response = server.request("GET", path(), "");
     if (exists(response)) {
-      for (JsonNode toxic : JSON.readTree(response.body())) {
-        String name = toxic.path("name").asText();
+      for (JsonNode toxic : parse(response)) {
+        String name = toxic.path("name").asString();
         if (name.endsWith("-" + stream.apiName())) {
           remove(name);
         }
@@ -176,5 +177,13 @@ final class DynamicToxics implements Toxics {
           case LinkState.Lossy _ -> throw new UnsupportedOperationException(Links.NO_PACKETS);
         };
     return prefix + "-" + stream.apiName();
+  }
+
+  private static JsonNode parse(Response response) throws IOException {
+    try {
+      return JSON.readTree(response.body());
+    } catch (JacksonException e) {
+      throw new IOException("Toxiproxy did not answer with JSON: " + e.getOriginalMessage(), e);
+    }
   }
 }

@@ -4,13 +4,13 @@ import static java.net.HttpURLConnection.HTTP_CREATED;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_NO_CONTENT;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.labrys.nemesis.toxiproxy.Toxiproxy;
 import dev.labrys.nemesis.toxiproxy.Toxiproxy.Response;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A Toxiproxy in this process, called directly rather than over HTTP.
 record EmbeddedServer(Toxiproxy toxiproxy) implements ProxyServer {

@@ -1,14 +1,14 @@
 package dev.labrys.nemesis.toxiproxy;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
 import dev.labrys.nemesis.toxiproxy.internal.ApiException;
 import dev.labrys.nemesis.toxiproxy.toxic.Toxic;
 import java.math.BigDecimal;
 import java.util.Collection;
 import java.util.List;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.util.RawValue;
 
 /// Serializes API responses as JSON.
 final class ResponseJson {

@@ -1,7 +1,5 @@
 package dev.labrys.cluster.container;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The host paths that the services of a Compose project mount. Those that a container could change
 /// are replaced by a mirror, which preserves their sharing and nesting.
@@ -30,7 +30,7 @@ final class BindMounts {
   /// @param source the host path of the mount, without symbolic links
   private record Bind(String service, ObjectNode json, Path source) {
     String target() {
-      return json.path("target").asText();
+      return json.path("target").asString();
     }
   }
 
@@ -39,8 +39,8 @@ final class BindMounts {
     this.contents = contents;
     for (Map.Entry<String, ObjectNode> service : services.entrySet()) {
       for (JsonNode mount : service.getValue().path("volumes")) {
-        if (mount.path("type").asText().equals("bind")) {
-          Path source = Path.of(mount.path("source").asText().replace("$$", "$"));
+        if (mount.path("type").asString().equals("bind")) {
+          Path source = Path.of(mount.path("source").asString().replace("$$", "$"));
           binds.add(
               new Bind(
                   service.getKey(),

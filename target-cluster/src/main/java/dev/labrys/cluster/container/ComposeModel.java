@@ -1,9 +1,5 @@
 package dev.labrys.cluster.container;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.host.Subnet;
 import java.io.IOException;
@@ -20,6 +16,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /// A Compose project in the canonical form of `compose config`: files are merged, variables are
 /// substituted, paths are absolute, and every field has its long syntax. It contains secrets.
@@ -53,7 +53,7 @@ final class ComposeModel {
   /// The timeout of a node's health check, unless the service sets one. If a check starts just as
   /// its container is paused, the engine can't resume or inspect that container until the check
   /// times out. The engine's default of 30 s would spoil the run.
-  private static final TextNode HEALTH_CHECK_TIMEOUT = TextNode.valueOf("8s");
+  private static final StringNode HEALTH_CHECK_TIMEOUT = StringNode.valueOf("8s");
 
   /// Compose runs these hooks, so they would be skipped when a fault restarts a node.
   private static final List<String> HOOKS = List.of("pre_start", "post_start", "pre_stop");
@@ -110,18 +110,18 @@ final class ComposeModel {
         .filter(service::hasNonNull)
         .forEach(field -> found.add("'%s', which is not supported".formatted(field)));
     for (JsonNode capability : service.path("cap_add")) {
-      if (!ALLOWED_CAPABILITIES.contains(capability.asText().replaceFirst("^CAP_", ""))) {
-        found.add("'cap_add: %s', which is not supported".formatted(capability.asText()));
+      if (!ALLOWED_CAPABILITIES.contains(capability.asString().replaceFirst("^CAP_", ""))) {
+        found.add("'cap_add: %s', which is not supported".formatted(capability.asString()));
       }
     }
-    String mode = service.path("network_mode").asText();
+    String mode = service.path("network_mode").asString();
     if (!mode.isEmpty() && (isNode || !mode.equals("none"))) {
       found.add(
           "'network_mode: %s', but needs its own address in the run's network".formatted(mode));
     }
     for (String field : List.of("pid", "ipc", "volumes_from")) {
       Stream.concat(Stream.of(service.path(field)), service.path(field).valueStream())
-          .map(JsonNode::asText)
+          .map(JsonNode::asString)
           .filter(value -> value.equals("host") || value.startsWith("container:"))
           .forEach(
               value -> found.add("'%s: %s', which is outside the project".formatted(field, value)));
@@ -150,7 +150,7 @@ final class ComposeModel {
   }
 
   private List<Subnet> declaredSubnets() {
-    return project.path("networks").findValuesAsText("subnet").stream()
+    return project.path("networks").findValuesAsString("subnet").stream()
         .flatMap(text -> Subnet.parse(text).stream())
         .toList();
   }
@@ -177,11 +177,11 @@ final class ComposeModel {
 
   /// Returns the image of a service, or the name under which Compose builds it.
   String image(String service) {
-    return service(service).path("image").asText(project.path("name").asText() + "-" + service);
+    return service(service).path("image").asString(project.path("name").asString() + "-" + service);
   }
 
   boolean hasRestartPolicy(String service) {
-    return !service(service).path("restart").asText("no").equals("no")
+    return !service(service).path("restart").asString("no").equals("no")
         || service(service).path("deploy").has("restart_policy");
   }
 
@@ -193,7 +193,7 @@ final class ComposeModel {
         .forEach((name, service) ->
             service
                 .path("networks")
-                .findValuesAsText("ipv4_address")
+                .findValuesAsString("ipv4_address")
                 .forEach(address -> addresses.put(name, address)));
     int last = (1 << (Integer.SIZE - subnet.prefix())) - 2;
     Iterator<String> free =
@@ -254,15 +254,15 @@ final class ComposeModel {
     String container =
         service
             .path("container_name")
-            .asText("%s-%s-1".formatted(project.path("name").asText(), name));
+            .asString("%s-%s-1".formatted(project.path("name").asString(), name));
     SortedSet<String> aliases = new TreeSet<>();
     service
         .path("networks")
         .forEachEntry((key, attachment) -> {
-          String domain = project.path("networks").path(key).path("name").asText(key);
+          String domain = project.path("networks").path(key).path("name").asString(key);
           Stream.concat(
-                  Stream.of(name, container, service.path("hostname").asText(name)),
-                  attachment.path("aliases").valueStream().map(JsonNode::asText))
+                  Stream.of(name, container, service.path("hostname").asString(name)),
+                  attachment.path("aliases").valueStream().map(JsonNode::asString))
               .forEach(alias -> aliases.addAll(List.of(alias, alias + "." + domain)));
         });
     return aliases;
@@ -276,7 +276,7 @@ final class ComposeModel {
           List<JsonNode> mounts =
               services(copy).values().stream()
                   .flatMap(service -> service.path("volumes").valueStream())
-                  .filter(mount -> mount.path("source").asText().equals(name))
+                  .filter(mount -> mount.path("source").asString().equals(name))
                   .toList();
           if (declared.path("external").asBoolean()
               && mounts.stream().allMatch(BindMounts::isReadOnly)) {
@@ -286,7 +286,7 @@ final class ComposeModel {
           }
           ObjectNode volume = copy.withObjectProperty("volumes").putObject(name);
           label(volume, run);
-          if (declared.at("/driver_opts/type").asText().equals("tmpfs")) {
+          if (declared.at("/driver_opts/type").asString().equals("tmpfs")) {
             // Such a volume loses its data in a restart, which the test must show.
             volume.set("driver_opts", declared.get("driver_opts"));
           }

@@ -3,7 +3,6 @@ package dev.labrys.cluster.container;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.labrys.cluster.Bridge;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.YamlReader;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 final class ComposeModelTest {
   private static final PrivateNetwork NETWORK =
@@ -71,7 +71,7 @@ final class ComposeModelTest {
         model("", "{'services': {'db': {'healthcheck': {'timeout': '12s'}}}}")
             .isolated(run, NETWORK, scratch);
 
-    assertThat(copy.at("/services/db/healthcheck/timeout").asText()).isEqualTo("12s");
+    assertThat(copy.at("/services/db/healthcheck/timeout").asString()).isEqualTo("12s");
   }
 
   @Test
@@ -96,18 +96,16 @@ final class ComposeModelTest {
 
     JsonNode db = copy.at("/services/db");
     assertThat(db.toString()).doesNotContain("ports", "always", "\"build\"", "agent");
-    assertThat(db.path("image").asText()).isEqualTo("team-db");
-    assertThat(db.at("/healthcheck/timeout").asText()).isEqualTo("8s");
-    assertThat(db.path("pull_policy").asText()).isEqualTo("never");
-    assertThat(db.path("container_name").asText()).isEqualTo(run.name("db"));
-    assertThat(db.at("/networks/default/aliases").valueStream().map(JsonNode::asText))
+    assertThat(db.path("image").asString()).isEqualTo("team-db");
+    assertThat(db.at("/healthcheck/timeout").asString()).isEqualTo("8s");
+    assertThat(db.path("pull_policy").asString()).isEqualTo("never");
+    assertThat(db.path("container_name").asString()).isEqualTo(run.name("db"));
+    assertThat(db.at("/networks/default/aliases").valueStream().map(JsonNode::asString))
         .contains("theirs", "seed", "theirs.lan");
-    assertThat(db.at("/networks/default/ipv4_address").asText()).isEqualTo("10.9.0.253");
-    assertThat(copy.at("/volumes/data").fieldNames()).toIterable().containsExactly("labels");
-    assertThat(copy.at("/volumes/host").fieldNames()).toIterable().containsExactly("labels");
-    assertThat(copy.at("/volumes/certs").fieldNames())
-        .toIterable()
-        .containsExactly("name", "external");
+    assertThat(db.at("/networks/default/ipv4_address").asString()).isEqualTo("10.9.0.253");
+    assertThat(copy.at("/volumes/data").propertyNames()).containsExactly("labels");
+    assertThat(copy.at("/volumes/host").propertyNames()).containsExactly("labels");
+    assertThat(copy.at("/volumes/certs").propertyNames()).containsExactly("name", "external");
   }
 
   @Test
@@ -129,7 +127,7 @@ final class ComposeModelTest {
                 """)
             .isolated(run, NETWORK, scratch);
 
-    List<Path> sources = copy.findValuesAsText("source").stream().map(Path::of).toList();
+    List<Path> sources = copy.findValuesAsString("source").stream().map(Path::of).toList();
     assertThat(sources.subList(0, 4)).allSatisfy(source -> assertThat(source).startsWith(scratch));
     assertThat(sources.get(0)).isEmptyDirectory();
     assertThat(sources.get(2)).hasParent(sources.get(1)).hasContent("setting");

@@ -2,8 +2,6 @@ package dev.labrys.harness.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -17,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Checks the documents in the archive.
 @Tag("night-release")
@@ -57,8 +57,8 @@ final class ContentsTest {
     String notices = Files.readString(home.resolve("licenses/THIRD-PARTY.txt"));
     List<String> jars = new ArrayList<>();
     for (JsonNode component : sbom.required("components")) {
-      String name = component.required("name").asText();
-      String version = component.required("version").asText();
+      String name = component.required("name").asString();
+      String version = component.required("version").asString();
       jars.add(name + "-" + version + ".jar");
       if (!name.startsWith("labrys-")) {
         assertThat(notices).contains(":" + name + ":" + version);

@@ -1,7 +1,5 @@
 package dev.labrys.harness.release;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.labrys.harness.release.Shell.Result;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Runs the steps of a GitHub Actions job. Scripts and local actions run as they are; GitHub's own
 /// actions are replaced by copies between directories.
@@ -83,7 +83,7 @@ final class Runner {
     int exitCode = 0;
     StringBuilder output = new StringBuilder();
     for (JsonNode step : steps) {
-      if (exitCode == 0 || step.path("if").asText().equals(UNLESS_CANCELLED)) {
+      if (exitCode == 0 || step.path("if").asString().equals(UNLESS_CANCELLED)) {
         Result result = runStep(step, context);
         output.append(result.output());
         exitCode = exitCode == 0 ? result.exitCode() : exitCode;
@@ -94,11 +94,11 @@ final class Runner {
 
   private Result runStep(JsonNode step, Map<String, String> context) throws IOException {
     Shell shell =
-        shell(step.path("working-directory").asText()).with(expand(step.path("env"), context));
+        shell(step.path("working-directory").asString()).with(expand(step.path("env"), context));
     if (step.has("run")) {
-      return shell.run(expand(step.get("run").asText(), context));
+      return shell.run(expand(step.get("run").asString(), context));
     }
-    String action = step.required("uses").asText().replaceAll("@.*", "");
+    String action = step.required("uses").asString().replaceAll("@.*", "");
     Map<String, String> inputs = expand(step.path("with"), context);
     return action.startsWith("./")
         ? runAction(shell.directory().resolve(action), inputs)
@@ -118,7 +118,7 @@ final class Runner {
 
   private static Map<String, String> expand(JsonNode mapping, Map<String, String> context) {
     Map<String, String> values = new HashMap<>();
-    mapping.forEachEntry((name, value) -> values.put(name, expand(value.asText(), context)));
+    mapping.forEachEntry((name, value) -> values.put(name, expand(value.asString(), context)));
     return values;
   }
 

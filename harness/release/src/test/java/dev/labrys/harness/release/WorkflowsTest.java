@@ -2,7 +2,6 @@ package dev.labrys.harness.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.labrys.harness.release.Shell.Result;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /// Sets up the Go example as the guide says, and runs its workflows with fewer runs and shards.
 @Tag("night-release")
@@ -58,8 +58,9 @@ final class WorkflowsTest {
   void ownWorkflowRunsTheCiScriptOnEveryChange() throws IOException {
     JsonNode workflow = Runner.parse(Path.of("../../.github/workflows/ci.yml"));
 
-    assertThat(workflow.path("on").fieldNames()).toIterable().contains("push", "pull_request");
-    assertThat(workflow.findValuesAsText("run")).anyMatch(script -> script.endsWith(" .ci/run\n"));
+    assertThat(workflow.path("on").propertyNames()).contains("push", "pull_request");
+    assertThat(workflow.findValuesAsString("run"))
+        .anyMatch(script -> script.endsWith(" .ci/run\n"));
     assertThat(workflow.findValues("continue-on-error")).isEmpty();
   }
 
@@ -82,7 +83,7 @@ final class WorkflowsTest {
 
     assertThat(runner.summary()).contains("4 runs");
     // GitHub would otherwise skip the job after a failed shard, and report it as a success.
-    assertThat(workflow("nightly").at("/jobs/merge/if").asText())
+    assertThat(workflow("nightly").at("/jobs/merge/if").asString())
         .isEqualTo(Runner.UNLESS_CANCELLED);
   }
 

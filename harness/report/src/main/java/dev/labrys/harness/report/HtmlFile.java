@@ -1,12 +1,10 @@
 package dev.labrys.harness.report;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -17,6 +15,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /// A self-contained HTML file, generated from a template.
 ///
@@ -44,7 +46,7 @@ record HtmlFile(String template, List<String> styles, List<String> scripts) {
   /// Writes a JSON value.
   @FunctionalInterface
   interface JsonSource {
-    void write(JsonGenerator json) throws IOException;
+    void write(JsonGenerator json);
   }
 
   /// Writes the file as UTF-8, without closing `out`.
@@ -79,9 +81,9 @@ record HtmlFile(String template, List<String> styles, List<String> scripts) {
   }
 
   /// Returns an inert element that holds JSON.
-  static String data(String id, JsonSource source) throws IOException {
+  static String data(String id, JsonSource source) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (JsonGenerator json = FACTORY.createGenerator(bytes)) {
+    try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
       source.write(json);
     }
     byte[] data = bytes.toByteArray();
@@ -99,10 +101,12 @@ record HtmlFile(String template, List<String> styles, List<String> scripts) {
         .replace("&", "\\u0026");
   }
 
-  private static String compress(byte[] json) throws IOException {
+  private static String compress(byte[] json) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
       gzip.write(json);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }

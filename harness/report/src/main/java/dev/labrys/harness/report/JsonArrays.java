@@ -1,19 +1,18 @@
 package dev.labrys.harness.report;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.function.ToLongFunction;
+import tools.jackson.core.JsonGenerator;
 
 /// Writes lists as fields of a JSON object.
 record JsonArrays(JsonGenerator json) {
   /// Writes one item of a list.
   interface ItemWriter<T> {
-    void write(T item) throws IOException;
+    void write(T item);
   }
 
   /// Writes an array of whatever `value` writes for each item.
-  <T> void values(String name, Iterable<T> items, ItemWriter<T> value) throws IOException {
-    json.writeArrayFieldStart(name);
+  <T> void values(String name, Iterable<T> items, ItemWriter<T> value) {
+    json.writeArrayPropertyStart(name);
     for (T item : items) {
       value.write(item);
     }
@@ -21,8 +20,8 @@ record JsonArrays(JsonGenerator json) {
   }
 
   /// Writes an array with one object per item, whose fields `fields` writes.
-  <T> void objects(String name, Iterable<T> items, ItemWriter<T> fields) throws IOException {
-    json.writeArrayFieldStart(name);
+  <T> void objects(String name, Iterable<T> items, ItemWriter<T> fields) {
+    json.writeArrayPropertyStart(name);
     for (T item : items) {
       json.writeStartObject();
       fields.write(item);
@@ -31,13 +30,13 @@ record JsonArrays(JsonGenerator json) {
     json.writeEndArray();
   }
 
-  <T> void numbers(String name, Iterable<T> items, ToLongFunction<T> number) throws IOException {
+  <T> void numbers(String name, Iterable<T> items, ToLongFunction<T> number) {
     values(name, items, item -> json.writeNumber(number.applyAsLong(item)));
   }
 
   /// Writes each number as its difference from the previous one.
-  <T> void deltas(String name, Iterable<T> items, ToLongFunction<T> number) throws IOException {
-    json.writeArrayFieldStart(name);
+  <T> void deltas(String name, Iterable<T> items, ToLongFunction<T> number) {
+    json.writeArrayPropertyStart(name);
     long last = 0;
     for (T item : items) {
       long next = number.applyAsLong(item);

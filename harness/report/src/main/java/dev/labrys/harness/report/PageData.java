@@ -1,16 +1,15 @@
 package dev.labrys.harness.report;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.Event;
 import dev.labrys.history.FaultInterval;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
 
 /// Writes the timeline data that `timeline-model.js` reads. The encoding is columnar, with a string
 /// table and delta-encoded numbers, so that 100,000 operations still make a small file.
@@ -45,13 +44,13 @@ final class PageData {
       JsonGenerator json,
       CheckedHistory checkedHistory,
       Excerpt excerpt,
-      Map<String, String> faultLabels)
-      throws IOException {
+      Map<String, String> faultLabels) {
     PageData data = new PageData(json, checkedHistory, excerpt, faultLabels);
     json.writeStartObject();
-    json.writeStringField("kind", checkedHistory.word());
-    json.writeNumberField("epoch", data.epoch);
-    json.writeBooleanField("isTimed", excerpt.operations().stream().anyMatch(Operation::isTimed));
+    json.writeStringProperty("kind", checkedHistory.word());
+    json.writeNumberProperty("epoch", data.epoch);
+    json.writeBooleanProperty(
+        "isTimed", excerpt.operations().stream().anyMatch(Operation::isTimed));
     data.operations();
     data.verdict();
     data.marks();
@@ -59,9 +58,9 @@ final class PageData {
     json.writeEndObject();
   }
 
-  private void operations() throws IOException {
+  private void operations() {
     List<Operation> all = excerpt.operations();
-    json.writeObjectFieldStart("operations");
+    json.writeObjectPropertyStart("operations");
     arrays.deltas("index", all, Operation::index);
     arrays.numbers("process", all, Operation::process);
     arrays.numbers("function", all, operation -> text(operation.function()));
@@ -88,10 +87,10 @@ final class PageData {
         : operation.returnPosition() - operation.callPosition();
   }
 
-  private void verdict() throws IOException {
+  private void verdict() {
     switch (checkedHistory.verdict()) {
       case Verdict.Valid valid -> {
-        json.writeArrayFieldStart("orders");
+        json.writeArrayPropertyStart("orders");
         for (Verdict.Certificate certificate : valid.certificates()) {
           order(text(certificate.key()), 0, certificate.order(), List.of(), NONE);
         }
@@ -99,15 +98,15 @@ final class PageData {
       }
       case Verdict.Invalid invalid -> counterexample(invalid.counterexample());
       case Verdict.Undecided undecided -> {
-        json.writeArrayFieldStart("orders");
+        json.writeArrayPropertyStart("orders");
         json.writeEndArray();
-        json.writeNumberField("key", text(undecided.key()));
+        json.writeNumberProperty("key", text(undecided.key()));
       }
     }
   }
 
-  private void counterexample(Verdict.Counterexample counterexample) throws IOException {
-    json.writeArrayFieldStart("orders");
+  private void counterexample(Verdict.Counterexample counterexample) {
+    json.writeArrayPropertyStart("orders");
     for (Verdict.Attempt attempt : counterexample.attempts()) {
       LastSteps last = LastSteps.of(attempt);
       order(
@@ -118,27 +117,26 @@ final class PageData {
           excerpt.indexOf(attempt.stuck()));
     }
     json.writeEndArray();
-    json.writeNumberField("key", text(counterexample.key()));
-    json.writeNumberField("culprit", excerpt.indexOf(counterexample.culprit()));
+    json.writeNumberProperty("key", text(counterexample.key()));
+    json.writeNumberProperty("culprit", excerpt.indexOf(counterexample.culprit()));
     arrays.numbers("minimal", counterexample.minimal(), part -> excerpt.indexOf(part.operation()));
   }
 
   private void order(
-      int key, int skipped, List<Operation> operations, List<String> states, int stuck)
-      throws IOException {
+      int key, int skipped, List<Operation> operations, List<String> states, int stuck) {
     json.writeStartObject();
-    json.writeNumberField("key", key);
-    json.writeNumberField("skipped", skipped);
+    json.writeNumberProperty("key", key);
+    json.writeNumberProperty("skipped", skipped);
     arrays.deltas(
         "steps",
         operations.stream().map(excerpt::indexOf).filter(index -> index != NONE).toList(),
         index -> index);
     arrays.numbers("states", states, this::text);
-    json.writeNumberField("stuck", stuck);
+    json.writeNumberProperty("stuck", stuck);
     json.writeEndObject();
   }
 
-  private void marks() throws IOException {
+  private void marks() {
     List<Event.Note> notes =
         checkedHistory.history().annotations().stream()
             .filter(Event.Note.class::isInstance)
@@ -148,18 +146,18 @@ final class PageData {
     arrays.objects("notes", limit(notes), this::note);
   }
 
-  private void fault(FaultInterval fault) throws IOException {
-    json.writeNumberField("label", text(faultLabels.getOrDefault(fault.fault(), fault.fault())));
-    json.writeNumberField(
+  private void fault(FaultInterval fault) {
+    json.writeNumberProperty("label", text(faultLabels.getOrDefault(fault.fault(), fault.fault())));
+    json.writeNumberProperty(
         "targets", faultLabels.containsKey(fault.fault()) ? text("") : text(fault.targets()));
-    json.writeNumberField("from", fault.from() - epoch);
-    json.writeNumberField("to", fault.to() - epoch);
+    json.writeNumberProperty("from", fault.from() - epoch);
+    json.writeNumberProperty("to", fault.to() - epoch);
   }
 
-  private void note(Event.Note note) throws IOException {
-    json.writeNumberField("label", text(note.source() + " " + note.label()));
-    json.writeNumberField("value", text(note.value()));
-    json.writeNumberField("at", note.time() - epoch);
+  private void note(Event.Note note) {
+    json.writeNumberProperty("label", text(note.source() + " " + note.label()));
+    json.writeNumberProperty("value", text(note.value()));
+    json.writeNumberProperty("at", note.time() - epoch);
   }
 
   /// Limits the number of marks to what can be distinguished on screen.

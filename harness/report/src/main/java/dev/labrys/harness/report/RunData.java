@@ -1,6 +1,5 @@
 package dev.labrys.harness.report;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.harness.report.RunReport.Fault;
@@ -11,7 +10,6 @@ import dev.labrys.harness.report.RunReport.NodeHealth;
 import dev.labrys.harness.report.RunReport.StateInterval;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import tools.jackson.core.JsonGenerator;
 
 /// Writes the chart and log data of a run's page, which `run-model.js` reads.
 final class RunData {
@@ -45,11 +44,11 @@ final class RunData {
     this.buckets = Buckets.of(clock);
   }
 
-  static void write(JsonGenerator json, RunReport report) throws IOException {
+  static void write(JsonGenerator json, RunReport report) {
     RunData data = new RunData(json, report);
     json.writeStartObject();
-    json.writeNumberField("end", data.clock.endNanos());
-    json.writeNumberField("bucket", data.buckets.nanos());
+    json.writeNumberProperty("end", data.clock.endNanos());
+    json.writeNumberProperty("bucket", data.buckets.nanos());
     data.latencies();
     data.arrays.objects("faults", limit(report.faults()), data::fault);
     data.arrays.objects("nodes", report.nodes(), data::node);
@@ -64,14 +63,14 @@ final class RunData {
   }
 
   /// Writes the latencies of all operations together, then those of each function.
-  private void latencies() throws IOException {
+  private void latencies() {
     Map<String, List<Operation>> byFunction = new TreeMap<>();
     for (Operation operation : report.history().operations()) {
       byFunction.computeIfAbsent(operation.function(), name -> new ArrayList<>()).add(operation);
     }
     int functionCount = Math.clamp(byFunction.size(), 1, MAX_FUNCTIONS);
     int budget = Math.min(MAX_POINTS, MAX_TOTAL_POINTS / functionCount);
-    json.writeObjectFieldStart("all");
+    json.writeObjectPropertyStart("all");
     lines(report.history().operations());
     json.writeEndObject();
     arrays.objects(
@@ -84,24 +83,24 @@ final class RunData {
         });
   }
 
-  private void points(Sample sample) throws IOException {
-    json.writeNumberField("total", sample.total());
+  private void points(Sample sample) {
+    json.writeNumberProperty("total", sample.total());
     List<Operation> points = sample.operations();
     arrays.deltas("at", points, point -> clock.clamp(point.callTime()) / NANOS_PER_MICRO);
     arrays.numbers("took", points, point -> round(clock.latency(point)));
     arrays.numbers("outcome", points, point -> OutcomeCode.of(point.outcome()));
   }
 
-  private void lines(List<Operation> operations) throws IOException {
+  private void lines(List<Operation> operations) {
     int[][] completionCounts = buckets.completionCounts(operations);
     String[] names = {"ok", "unknown", "failed"};
     for (int outcome = 0; outcome < names.length; outcome++) {
-      json.writeFieldName(names[outcome]);
+      json.writeName(names[outcome]);
       json.writeArray(completionCounts[outcome], 0, completionCounts[outcome].length);
     }
     List<long[]> percentiles = buckets.percentiles(operations, PER_MILLE);
     for (int line = 0; line < PER_MILLE.size(); line++) {
-      json.writeFieldName("p" + PER_MILLE.get(line) / 10);
+      json.writeName("p" + PER_MILLE.get(line) / 10);
       tuple(LongStream.of(percentiles.get(line)).map(RunData::round).toArray());
     }
   }
@@ -115,17 +114,17 @@ final class RunData {
     return (nanos + unit / 2) / unit * unit;
   }
 
-  private void fault(Fault fault) throws IOException {
+  private void fault(Fault fault) {
     text("text", fault.label());
     time("begins", fault.startNanos());
     time("inforce", fault.activeNanos());
     time("healing", fault.healingNanos());
     time("healed", fault.healedNanos());
-    json.writeStringField("outcome", fault.outcome().name().toLowerCase(Locale.ROOT));
+    json.writeStringProperty("outcome", fault.outcome().name().toLowerCase(Locale.ROOT));
     text("reason", fault.reason());
   }
 
-  private void node(Node node) throws IOException {
+  private void node(Node node) {
     text("name", node.name());
     arrays.values("intervals", limit(node.states()), this::state);
     arrays.objects(
@@ -139,16 +138,16 @@ final class RunData {
     log(LogExcerpt.of(node.log(), LogExcerpt.Budget.of(report.nodes().size())));
   }
 
-  private void window(RunReport.Window window) throws IOException {
+  private void window(RunReport.Window window) {
     time("from", window.interval().fromNanos());
     time("to", window.interval().toNanos());
     time("recovery", window.recoveryNanos());
-    json.writeBooleanField("isJudged", window.isJudged());
+    json.writeBooleanProperty("isJudged", window.isJudged());
   }
 
-  private void series(RunReport.Series series) throws IOException {
+  private void series(RunReport.Series series) {
     text("name", series.name());
-    json.writeBooleanField("isBytes", series.isBytes());
+    json.writeBooleanProperty("isBytes", series.isBytes());
     int stride = 1 + series.points().size() / MAX_MARKS;
     arrays.values(
         "points",
@@ -158,12 +157,12 @@ final class RunData {
         point -> tuple(clock.clamp(point.nanos()), point.value()));
   }
 
-  private void state(StateInterval state) throws IOException {
+  private void state(StateInterval state) {
     Interval interval = state.interval();
     tuple(code(state.health()), clock.clamp(interval.fromNanos()), clock.clamp(interval.toNanos()));
   }
 
-  private void tuple(long... numbers) throws IOException {
+  private void tuple(long... numbers) {
     json.writeArray(numbers, 0, numbers.length);
   }
 
@@ -186,8 +185,8 @@ final class RunData {
     };
   }
 
-  private void log(LogExcerpt log) throws IOException {
-    json.writeNumberField("omitted", log.omitted());
+  private void log(LogExcerpt log) {
+    json.writeNumberProperty("omitted", log.omitted());
     arrays.deltas("at", log.lines(), line -> line.timeNanos() / NANOS_PER_MICRO);
     arrays.numbers("level", log.lines(), line -> code(line.level()));
     arrays.values(
@@ -196,16 +195,16 @@ final class RunData {
         line -> json.writeString(DisplayText.text(line.text(), LogExcerpt.MAX_LINE)));
   }
 
-  private void leaderTerm(LeaderTerm leaderTerm) throws IOException {
+  private void leaderTerm(LeaderTerm leaderTerm) {
     text("group", leaderTerm.group());
     text("node", leaderTerm.node());
-    json.writeNumberField("term", leaderTerm.term());
+    json.writeNumberProperty("term", leaderTerm.term());
     time("from", leaderTerm.interval().fromNanos());
     time("to", leaderTerm.interval().toNanos());
   }
 
   /// Writes the number of lost writes in each bucket that has any.
-  private void loss(RunReport.Loss loss) throws IOException {
+  private void loss(RunReport.Loss loss) {
     text("replica", loss.replica());
     Map<Long, Long> counts = new TreeMap<>();
     loss.acknowledgedNanos()
@@ -214,7 +213,7 @@ final class RunData {
         "counts", List.copyOf(counts.entrySet()), count -> tuple(count.getKey(), count.getValue()));
   }
 
-  private void intervals(String name, List<Interval> intervals) throws IOException {
+  private void intervals(String name, List<Interval> intervals) {
     arrays.values(
         name,
         limit(intervals),
@@ -222,8 +221,8 @@ final class RunData {
   }
 
   /// Writes the invocation times of the culprits of all counterexamples.
-  private void culprits() throws IOException {
-    json.writeArrayFieldStart("culprits");
+  private void culprits() {
+    json.writeArrayPropertyStart("culprits");
     for (CheckResult result : report.checkResults()) {
       if (result instanceof CheckResult.Checked checked
           && checked.checkedHistory().verdict() instanceof Verdict.Invalid invalid) {
@@ -241,11 +240,11 @@ final class RunData {
     return marks.subList(0, Math.min(MAX_MARKS, marks.size()));
   }
 
-  private void text(String name, String raw) throws IOException {
-    json.writeStringField(name, DisplayText.text(raw, TEXT_LIMIT));
+  private void text(String name, String raw) {
+    json.writeStringProperty(name, DisplayText.text(raw, TEXT_LIMIT));
   }
 
-  private void time(String name, long nanos) throws IOException {
-    json.writeNumberField(name, nanos == RunReport.NEVER ? NONE : clock.clamp(nanos));
+  private void time(String name, long nanos) {
+    json.writeNumberProperty(name, nanos == RunReport.NEVER ? NONE : clock.clamp(nanos));
   }
 }

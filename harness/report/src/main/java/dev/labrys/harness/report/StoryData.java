@@ -1,9 +1,8 @@
 package dev.labrys.harness.report;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import tools.jackson.core.JsonGenerator;
 
 /// Embeds a [Story] in a page, for `story-view.js` to draw.
 record StoryData(JsonGenerator json, JsonArrays arrays) {
@@ -13,7 +12,7 @@ record StoryData(JsonGenerator json, JsonArrays arrays) {
   private static final int LIMIT = 2_000;
 
   /// Returns the story as text, which the script replaces, followed by its data.
-  static String html(String id, Story story) throws IOException {
+  static String html(String id, Story story) {
     return """
     <div class="story" data-story="%s"><pre>%s</pre></div>
     %s\
@@ -24,10 +23,10 @@ record StoryData(JsonGenerator json, JsonArrays arrays) {
             HtmlFile.data(id, json -> new StoryData(json, new JsonArrays(json)).story(story)));
   }
 
-  private void story(Story story) throws IOException {
+  private void story(Story story) {
     json.writeStartObject();
-    json.writeStringField("title", DisplayText.sentence(story.violation().describe(), LIMIT));
-    json.writeStringField("rule", story.rule());
+    json.writeStringProperty("title", DisplayText.sentence(story.violation().describe(), LIMIT));
+    json.writeStringProperty("rule", story.rule());
     arrays.numbers("indexes", story.indexes(), Long::longValue);
     texts("nodes", story.nodes());
     texts("notes", story.allNotes());
@@ -36,45 +35,45 @@ record StoryData(JsonGenerator json, JsonArrays arrays) {
     json.writeEndObject();
   }
 
-  private void message(Story.Message message) throws IOException {
-    json.writeNumberField("from", message.from());
-    json.writeNumberField("to", message.to());
-    json.writeNumberField("sent", message.sent());
-    json.writeNumberField("received", message.received());
-    json.writeStringField("label", DisplayText.text(message.label(), LIMIT));
-    json.writeBooleanField("isContext", message.isContext());
+  private void message(Story.Message message) {
+    json.writeNumberProperty("from", message.from());
+    json.writeNumberProperty("to", message.to());
+    json.writeNumberProperty("sent", message.sent());
+    json.writeNumberProperty("received", message.received());
+    json.writeStringProperty("label", DisplayText.text(message.label(), LIMIT));
+    json.writeBooleanProperty("isContext", message.isContext());
     texts("details", message.details());
   }
 
-  private void step(Story.Step step) throws IOException {
-    json.writeNumberField("nanos", step.nanos());
-    json.writeNumberField("order", step.order());
-    json.writeNumberField("node", step.node());
-    json.writeNumberField("omitted", step.omitted());
-    json.writeStringField("kind", step.kind().name().toLowerCase(Locale.ROOT));
-    json.writeStringField("text", DisplayText.text(step.text(), LIMIT));
+  private void step(Story.Step step) {
+    json.writeNumberProperty("nanos", step.nanos());
+    json.writeNumberProperty("order", step.order());
+    json.writeNumberProperty("node", step.node());
+    json.writeNumberProperty("omitted", step.omitted());
+    json.writeStringProperty("kind", step.kind().name().toLowerCase(Locale.ROOT));
+    json.writeStringProperty("text", DisplayText.text(step.text(), LIMIT));
     texts("details", step.details());
     texts("log", step.log());
     arrays.objects("exchanges", step.exchanges(), this::exchange);
     arrays.objects("replicas", step.replicas(), this::replica);
   }
 
-  private void exchange(Story.Exchange exchange) throws IOException {
-    json.writeNumberField("node", exchange.node());
-    json.writeBooleanField("isReply", exchange.isReply());
-    json.writeStringField("label", DisplayText.text(exchange.label(), LIMIT));
+  private void exchange(Story.Exchange exchange) {
+    json.writeNumberProperty("node", exchange.node());
+    json.writeBooleanProperty("isReply", exchange.isReply());
+    json.writeStringProperty("label", DisplayText.text(exchange.label(), LIMIT));
   }
 
-  private void replica(Story.Replica replica) throws IOException {
-    json.writeStringField("role", replica.role());
-    json.writeNumberField("term", replica.term());
-    json.writeNumberField("commit", replica.commit());
-    json.writeNumberField("applied", replica.applied());
-    json.writeStringField("text", DisplayText.text(replica.describe(), LIMIT));
+  private void replica(Story.Replica replica) {
+    json.writeStringProperty("role", replica.role());
+    json.writeNumberProperty("term", replica.term());
+    json.writeNumberProperty("commit", replica.commit());
+    json.writeNumberProperty("applied", replica.applied());
+    json.writeStringProperty("text", DisplayText.text(replica.describe(), LIMIT));
     arrays.numbers("log", replica.log(), Long::longValue);
   }
 
-  private void texts(String name, List<String> values) throws IOException {
+  private void texts(String name, List<String> values) {
     arrays.values(name, values, value -> json.writeString(DisplayText.text(value, LIMIT)));
   }
 }

@@ -1,7 +1,5 @@
 package dev.labrys.harness.report;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.labrys.checker.LevelVerdict;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.isolation.Finding;
@@ -14,11 +12,13 @@ import dev.labrys.history.io.ValueJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /// Writes a check result as a JSON object, in the schema of `docs/reference/verdict-schema.md`.
 ///
@@ -40,46 +40,39 @@ public final class VerdictJson {
 
   /// Writes the object and a line feed, as UTF-8, without closing `out`.
   public static void write(CheckedHistory checkedHistory, OutputStream out) throws IOException {
-    JsonGenerator json = FACTORY.createGenerator(out);
-    json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-    new VerdictJson(json).checkedHistory(checkedHistory);
-    json.writeRaw('\n');
-    json.flush();
+    out.write(render(checkedHistory).getBytes(StandardCharsets.UTF_8));
+    out.flush();
   }
 
   public static String render(CheckedHistory checkedHistory) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try {
-      write(checkedHistory, bytes);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return bytes.toString(StandardCharsets.UTF_8);
+    return render(json -> json.checkedHistory(checkedHistory)) + "\n";
   }
 
   /// Returns the object for a verdict on levels.
   public static String render(LevelReport report) {
-    StringWriter text = new StringWriter();
-    try (JsonGenerator json = FACTORY.createGenerator(text)) {
-      new VerdictJson(json).levels(report.source(), report.verdict());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return text.toString();
+    return render(json -> json.levels(report.source(), report.verdict()));
   }
 
-  private void levels(String source, LevelVerdict verdict) throws IOException {
+  private static String render(Consumer<VerdictJson> content) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
+      content.accept(new VerdictJson(json));
+    }
+    return bytes.toString(StandardCharsets.UTF_8);
+  }
+
+  private void levels(String source, LevelVerdict verdict) {
     json.writeStartObject();
-    json.writeNumberField("labrys-verdict", VERSION);
-    json.writeStringField("source", source);
-    json.writeStringField("checker", verdict.required().toString());
-    json.writeStringField("verdict", verdict.status().name().toLowerCase(Locale.ROOT));
+    json.writeNumberProperty("labrys-verdict", VERSION);
+    json.writeStringProperty("source", source);
+    json.writeStringProperty("checker", verdict.required().toString());
+    json.writeStringProperty("verdict", verdict.status().name().toLowerCase(Locale.ROOT));
     effort(new Verdict.Effort(verdict.operations(), 1, 0, verdict.nanos()));
     arrays.objects(
         "levels",
         verdict.findings().entrySet(),
         each -> {
-          json.writeStringField("level", each.getKey().toString());
+          json.writeStringProperty("level", each.getKey().toString());
           finding(each.getValue());
         });
     if (verdict.finding() instanceof Finding.Holds(List<Integer> certificate)) {
@@ -88,46 +81,46 @@ public final class VerdictJson {
     json.writeEndObject();
   }
 
-  private void finding(Finding finding) throws IOException {
+  private void finding(Finding finding) {
     switch (finding) {
-      case Finding.Holds holds -> json.writeStringField("result", "holds");
+      case Finding.Holds holds -> json.writeStringProperty("result", "holds");
       case Finding.Violated(Witness witness) -> {
-        json.writeStringField("result", "violated");
-        json.writeStringField("anomaly", witness.name());
+        json.writeStringProperty("result", "violated");
+        json.writeStringProperty("anomaly", witness.name());
         arrays.objects("cases", witness.cases(), this::witnessCase);
         arrays.objects("operations", witness.operations(), this::operation);
         arrays.objects("evidence", witness.evidence(), this::operation);
       }
       case Finding.Unknown(String reason) -> {
-        json.writeStringField("result", "unknown");
-        json.writeStringField("reason", reason);
+        json.writeStringProperty("result", "unknown");
+        json.writeStringProperty("reason", reason);
       }
       case Finding.Inapplicable(String reason) -> {
-        json.writeStringField("result", "inapplicable");
-        json.writeStringField("reason", reason);
+        json.writeStringProperty("result", "inapplicable");
+        json.writeStringProperty("reason", reason);
       }
     }
   }
 
-  private void witnessCase(Witness.Case each) throws IOException {
+  private void witnessCase(Witness.Case each) {
     arrays.values("assumptions", each.assumptions(), json::writeString);
     arrays.objects(
         "edges",
         each.edges(),
         edge -> {
-          json.writeNumberField("from", edge.from());
-          json.writeNumberField("to", edge.to());
-          json.writeStringField("type", edge.dependency().toString());
-          json.writeStringField("reason", edge.reason());
+          json.writeNumberProperty("from", edge.from());
+          json.writeNumberProperty("to", edge.to());
+          json.writeStringProperty("type", edge.dependency().toString());
+          json.writeStringProperty("reason", edge.reason());
         });
   }
 
-  private void checkedHistory(CheckedHistory checkedHistory) throws IOException {
+  private void checkedHistory(CheckedHistory checkedHistory) {
     json.writeStartObject();
-    json.writeNumberField("labrys-verdict", VERSION);
-    json.writeStringField("source", checkedHistory.source());
-    json.writeStringField("checker", checkedHistory.checker());
-    json.writeStringField("verdict", checkedHistory.word());
+    json.writeNumberProperty("labrys-verdict", VERSION);
+    json.writeStringProperty("source", checkedHistory.source());
+    json.writeStringProperty("checker", checkedHistory.checker());
+    json.writeStringProperty("verdict", checkedHistory.word());
     history(checkedHistory.history().operations(), checkedHistory.history().annotations().size());
     effort(checkedHistory.verdict().effort());
     switch (checkedHistory.verdict()) {
@@ -139,95 +132,95 @@ public final class VerdictJson {
     json.writeEndObject();
   }
 
-  private void history(List<Operation> operations, int annotations) throws IOException {
+  private void history(List<Operation> operations, int annotations) {
     long ok = operations.stream().filter(Operation::isOk).count();
     long failed = operations.stream().filter(operation -> !operation.mayHaveHappened()).count();
-    json.writeObjectFieldStart("history");
-    json.writeNumberField("operations", operations.size());
-    json.writeNumberField("ok", ok);
-    json.writeNumberField("failed", failed);
-    json.writeNumberField("unknown", operations.size() - ok - failed);
-    json.writeNumberField("annotations", annotations);
+    json.writeObjectPropertyStart("history");
+    json.writeNumberProperty("operations", operations.size());
+    json.writeNumberProperty("ok", ok);
+    json.writeNumberProperty("failed", failed);
+    json.writeNumberProperty("unknown", operations.size() - ok - failed);
+    json.writeNumberProperty("annotations", annotations);
     json.writeEndObject();
   }
 
-  private void effort(Verdict.Effort effort) throws IOException {
-    json.writeObjectFieldStart("effort");
-    json.writeNumberField("operations", effort.operations());
-    json.writeNumberField("partitions", effort.partitions());
-    json.writeNumberField("configurations", effort.configurations());
-    json.writeNumberField("nanos", effort.nanos());
+  private void effort(Verdict.Effort effort) {
+    json.writeObjectPropertyStart("effort");
+    json.writeNumberProperty("operations", effort.operations());
+    json.writeNumberProperty("partitions", effort.partitions());
+    json.writeNumberProperty("configurations", effort.configurations());
+    json.writeNumberProperty("nanos", effort.nanos());
     json.writeEndObject();
   }
 
-  private void certificate(Verdict.Certificate certificate) throws IOException {
+  private void certificate(Verdict.Certificate certificate) {
     value("key", certificate.key());
-    json.writeStringField("procedure", certificate.procedure());
+    json.writeStringProperty("procedure", certificate.procedure());
     arrays.numbers("order", certificate.order(), Operation::index);
   }
 
-  private void counterexample(Verdict.Counterexample counterexample) throws IOException {
-    json.writeObjectFieldStart("counterexample");
+  private void counterexample(Verdict.Counterexample counterexample) {
+    json.writeObjectPropertyStart("counterexample");
     value("key", counterexample.key());
-    json.writeStringField("reason", counterexample.reason());
-    json.writeStringField("procedure", counterexample.procedure());
-    json.writeNumberField("culprit", counterexample.culprit().index());
+    json.writeStringProperty("reason", counterexample.reason());
+    json.writeStringProperty("procedure", counterexample.procedure());
+    json.writeNumberProperty("culprit", counterexample.culprit().index());
     arrays.objects("minimal", counterexample.minimal(), this::contribution);
     arrays.objects("attempts", counterexample.attempts(), this::attempt);
     arrays.objects("operations", Excerpt.referenced(counterexample).values(), this::operation);
     json.writeEndObject();
   }
 
-  private void contribution(Verdict.Contribution contribution) throws IOException {
-    json.writeNumberField("operation", contribution.operation().index());
-    json.writeBooleanField("required", contribution.required());
+  private void contribution(Verdict.Contribution contribution) {
+    json.writeNumberProperty("operation", contribution.operation().index());
+    json.writeBooleanProperty("required", contribution.required());
     if (!contribution.evidence().isEmpty()) {
-      json.writeStringField("evidence", contribution.evidence());
+      json.writeStringProperty("evidence", contribution.evidence());
     }
   }
 
-  private void attempt(Verdict.Attempt attempt) throws IOException {
+  private void attempt(Verdict.Attempt attempt) {
     LastSteps last = LastSteps.of(attempt);
-    json.writeNumberField("skipped", last.skipped());
+    json.writeNumberProperty("skipped", last.skipped());
     arrays.numbers("order", last.order(), Operation::index);
     arrays.values("states", last.states(), json::writeString);
-    json.writeNumberField("stuck", attempt.stuck().index());
+    json.writeNumberProperty("stuck", attempt.stuck().index());
   }
 
-  private void undecided(Verdict.Undecided undecided) throws IOException {
-    json.writeObjectFieldStart("undecided");
-    json.writeStringField("reason", undecided.reason());
+  private void undecided(Verdict.Undecided undecided) {
+    json.writeObjectPropertyStart("undecided");
+    json.writeStringProperty("reason", undecided.reason());
     value("key", undecided.key());
-    json.writeNumberField("established", undecided.established());
-    json.writeNumberField("operations", undecided.operations());
-    json.writeStringField("next", VerdictText.ADVICE);
+    json.writeNumberProperty("established", undecided.established());
+    json.writeNumberProperty("operations", undecided.operations());
+    json.writeStringProperty("next", VerdictText.ADVICE);
     json.writeEndObject();
   }
 
-  private void operation(Operation operation) throws IOException {
-    json.writeNumberField("index", operation.index());
-    json.writeNumberField("process", operation.process());
-    json.writeStringField("function", operation.function());
+  private void operation(Operation operation) {
+    json.writeNumberProperty("index", operation.index());
+    json.writeNumberProperty("process", operation.process());
+    json.writeStringProperty("function", operation.function());
     value("key", operation.key());
     value("input", operation.input());
     switch (operation.outcome()) {
       case Outcome.Ok(Value output) -> {
-        json.writeStringField("outcome", "ok");
+        json.writeStringProperty("outcome", "ok");
         value("output", output);
       }
-      case Outcome.Failed failed -> json.writeStringField("outcome", "failed");
-      case Outcome.Unknown unknown -> json.writeStringField("outcome", "unknown");
+      case Outcome.Failed failed -> json.writeStringProperty("outcome", "failed");
+      case Outcome.Unknown unknown -> json.writeStringProperty("outcome", "unknown");
     }
-    json.writeNumberField("callTime", operation.callTime());
-    json.writeNumberField("callPosition", operation.callPosition());
+    json.writeNumberProperty("callTime", operation.callTime());
+    json.writeNumberProperty("callPosition", operation.callPosition());
     if (operation.returnPosition() != Operation.NEVER) {
-      json.writeNumberField("returnTime", operation.returnTime());
-      json.writeNumberField("returnPosition", operation.returnPosition());
+      json.writeNumberProperty("returnTime", operation.returnTime());
+      json.writeNumberProperty("returnPosition", operation.returnPosition());
     }
   }
 
-  private void value(String name, Value value) throws IOException {
-    json.writeFieldName(name);
+  private void value(String name, Value value) {
+    json.writeName(name);
     json.writeRawValue(ValueJson.of(value));
   }
 }

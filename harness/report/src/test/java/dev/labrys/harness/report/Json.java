@@ -1,9 +1,5 @@
 package dev.labrys.harness.report;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -14,6 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /// Parses JSON into maps, lists, strings, numbers and booleans. Null becomes the string `null`.
 final class Json {
@@ -26,7 +28,7 @@ final class Json {
   }
 
   static Object read(byte[] json) {
-    try (JsonParser parser = FACTORY.createParser(json)) {
+    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json)) {
       return value(parser, parser.nextToken());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -41,7 +43,7 @@ final class Json {
       case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
-      default -> parser.getText();
+      default -> parser.getString();
     };
   }
 
@@ -77,7 +79,7 @@ final class Json {
 
   static String write(Object value) {
     StringWriter text = new StringWriter();
-    try (JsonGenerator json = FACTORY.createGenerator(text)) {
+    try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
       write(json, value);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -90,7 +92,7 @@ final class Json {
       case Map<?, ?> map -> {
         json.writeStartObject();
         for (Map.Entry<?, ?> entry : map.entrySet()) {
-          json.writeFieldName((String) entry.getKey());
+          json.writeName((String) entry.getKey());
           write(json, entry.getValue());
         }
         json.writeEndObject();

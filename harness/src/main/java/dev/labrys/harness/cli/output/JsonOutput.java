@@ -1,15 +1,14 @@
 package dev.labrys.harness.cli.output;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.report.LevelReport;
 import dev.labrys.harness.report.VerdictJson;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /// Prints verdicts as one JSON document on standard output, errors included. It is written as
 /// verdicts arrive, and is complete even after an interrupt.
@@ -22,13 +21,13 @@ public final class JsonOutput implements VerdictOutput {
   private final StringWriter buffer = new StringWriter();
   private final JsonGenerator json;
 
-  public JsonOutput(Terminal terminal, VerdictCounts tally) throws IOException {
+  public JsonOutput(Terminal terminal, VerdictCounts tally) {
     this.terminal = terminal;
     this.tally = tally;
-    this.json = new JsonFactory().createGenerator(buffer);
+    this.json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), buffer);
     json.writeStartObject();
-    json.writeNumberField("labrys-check", VERSION);
-    json.writeArrayFieldStart("histories");
+    json.writeNumberProperty("labrys-check", VERSION);
+    json.writeArrayPropertyStart("histories");
   }
 
   @Override
@@ -36,24 +35,24 @@ public final class JsonOutput implements VerdictOutput {
     emit(() -> entry(verdict));
   }
 
-  private void entry(FileVerdict verdict) throws IOException {
+  private void entry(FileVerdict verdict) {
     json.writeRaw("\n");
     json.writeStartObject();
-    json.writeStringField("file", verdict.name());
-    json.writeStringField("verdict", verdict.exitCode().word());
-    json.writeNumberField("exitCode", verdict.exitCode().code());
+    json.writeStringProperty("file", verdict.name());
+    json.writeStringProperty("verdict", verdict.exitCode().word());
+    json.writeNumberProperty("exitCode", verdict.exitCode().code());
     switch (verdict) {
       case FileVerdict.Checked judged -> {
-        json.writeFieldName("result");
+        json.writeName("result");
         json.writeRawValue(VerdictJson.render(judged.result()).strip());
       }
       case FileVerdict.Leveled(_, LevelReport report) -> {
-        json.writeFieldName("result");
+        json.writeName("result");
         json.writeRawValue(VerdictJson.render(report));
       }
-      case FileVerdict.Vacuous(_, String reason) -> json.writeStringField("reason", reason);
+      case FileVerdict.Vacuous(_, String reason) -> json.writeStringProperty("reason", reason);
       case FileVerdict.Failed(_, Diagnosis diagnosis, _) ->
-          json.writeStringField("error", diagnosis.message());
+          json.writeStringProperty("error", diagnosis.message());
     }
     json.writeEndObject();
   }
@@ -63,34 +62,26 @@ public final class JsonOutput implements VerdictOutput {
     emit(() -> totals(ending));
   }
 
-  private void totals(Ending ending) throws IOException {
+  private void totals(Ending ending) {
     json.writeEndArray();
-    json.writeObjectFieldStart("totals");
-    json.writeNumberField("histories", tally.histories());
+    json.writeObjectPropertyStart("totals");
+    json.writeNumberProperty("histories", tally.histories());
     for (ExitCode verdict : VerdictCounts.VERDICTS) {
-      json.writeNumberField(verdict.word(), tally.count(verdict));
+      json.writeNumberProperty(verdict.word(), tally.count(verdict));
     }
-    json.writeNumberField("error", tally.errors());
+    json.writeNumberProperty("error", tally.errors());
     json.writeEndObject();
-    json.writeBooleanField("interrupted", ending == Ending.INTERRUPTED);
-    json.writeNumberField(
+    json.writeBooleanProperty("interrupted", ending == Ending.INTERRUPTED);
+    json.writeNumberProperty(
         "exitCode", ending == Ending.INTERRUPTED ? ExitCode.INTERRUPTED : tally.exitCode().code());
     json.writeEndObject();
     json.writeRaw("\n");
   }
 
-  private void emit(JsonWrite action) {
-    try {
-      action.write();
-      json.flush();
-    } catch (IOException e) {
-      throw new UncheckedIOException("a StringWriter does not fail", e);
-    }
+  private void emit(Runnable action) {
+    action.run();
+    json.flush();
     terminal.print(buffer.toString());
     buffer.getBuffer().setLength(0);
-  }
-
-  private interface JsonWrite {
-    void write() throws IOException;
   }
 }

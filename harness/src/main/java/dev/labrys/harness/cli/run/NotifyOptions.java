@@ -144,7 +144,7 @@ final class NotifyOptions {
           .filter(_ -> status / 100 != 2);
     } catch (IllegalArgumentException _) {
       return Optional.of("it is not an HTTP URL");
-    } catch (IOException | CompletionException e) {
+    } catch (CompletionException e) {
       return Optional.of(
           "the request failed with "
               + Objects.requireNonNullElse(e.getCause(), e).getClass().getSimpleName());

@@ -1,13 +1,14 @@
 package dev.labrys.harness.cli.scaffold;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Asks a project's own build tool about it.
 final class BuildTool {
@@ -30,6 +31,10 @@ final class BuildTool {
       throw CommandFailure.unavailable(
           "cannot read the project in %s: put '%s' on the PATH".formatted(directory, command[0]));
     }
-    return new ObjectMapper().readTree(json);
+    try {
+      return JsonMapper.shared().readTree(json);
+    } catch (JacksonException e) {
+      throw new IOException(command[0] + " did not print JSON: " + e.getOriginalMessage(), e);
+    }
   }
 }

@@ -1,6 +1,5 @@
 package dev.labrys.harness.cli.scaffold;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /// Creates an adapter in Go.
 ///
@@ -71,7 +71,7 @@ final class GoScaffold {
     String name =
         BuildTool.query(module, "go", "list", "-e", "-find", "-json", ".")
             .path("Name")
-            .asText("labrys");
+            .asString("labrys");
     String word = scaffold.name().replace("-", "");
     Map<String, String> values =
         Map.of(
@@ -88,11 +88,11 @@ final class GoScaffold {
 
   private void join(Path project) throws IOException, InterruptedException {
     Path workFile =
-        Path.of(BuildTool.query(project, "go", "env", "-json", "GOWORK").path("GOWORK").asText());
+        Path.of(BuildTool.query(project, "go", "env", "-json", "GOWORK").path("GOWORK").asString());
     boolean isWorkspace = workFile.isAbsolute();
     JsonNode manifest =
         BuildTool.query(project, "go", isWorkspace ? "work" : "mod", "edit", "-json");
-    String declared = manifest.path("Go").asText(version);
+    String declared = manifest.path("Go").asString(version);
     if (Integer.parseInt(declared.split("\\D", -1)[1]) >= MIN_MINOR_VERSION) {
       version = declared;
     }
@@ -109,7 +109,7 @@ final class GoScaffold {
   private void joinWorkspace(Path file, JsonNode workspace)
       throws IOException, InterruptedException {
     for (JsonNode member : workspace.path("Use")) {
-      use(file.resolveSibling(member.path("DiskPath").asText()));
+      use(file.resolveSibling(member.path("DiskPath").asString()));
     }
     for (JsonNode replacement : workspace.path("Replace")) {
       JsonNode target = replacement.path("New");
@@ -119,7 +119,7 @@ final class GoScaffold {
                   withVersion(replacement.path("Old")),
                   target.has("Version")
                       ? withVersion(target)
-                      : relative(file.resolveSibling(target.path("Path").asText()))));
+                      : relative(file.resolveSibling(target.path("Path").asString()))));
     }
   }
 
@@ -141,10 +141,10 @@ final class GoScaffold {
   }
 
   private static String modulePath(Path directory) throws IOException, InterruptedException {
-    return BuildTool.query(directory, "go", "mod", "edit", "-json").at("/Module/Path").asText();
+    return BuildTool.query(directory, "go", "mod", "edit", "-json").at("/Module/Path").asString();
   }
 
   private static String withVersion(JsonNode module) {
-    return (module.path("Path").asText() + " " + module.path("Version").asText()).strip();
+    return (module.path("Path").asString() + " " + module.path("Version").asString()).strip();
   }
 }

@@ -1,6 +1,5 @@
 package dev.labrys.harness.cli.scaffold;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /// Creates an adapter in Rust.
 ///
@@ -55,7 +55,7 @@ final class RustScaffold {
             : "The adapter depends on the working tree of "
                 + String.join(", ", libraries.keySet())
                 + ".");
-    inherit(Path.of(metadata.path("workspace_root").asText()));
+    inherit(Path.of(metadata.path("workspace_root").asString()));
     addProjectTest(libraries.values().stream().findFirst().orElse(project));
     StringBuilder lines = new StringBuilder();
     for (Map.Entry<String, Path> library : libraries.entrySet()) {
@@ -81,10 +81,10 @@ final class RustScaffold {
     for (JsonNode crate : metadata.path("packages")) {
       for (JsonNode kinds : crate.path("targets").findValues("kind")) {
         for (JsonNode kind : kinds) {
-          if (List.of("lib", "rlib").contains(kind.asText())) {
+          if (List.of("lib", "rlib").contains(kind.asString())) {
             libraries.put(
-                crate.path("name").asText(),
-                Path.of(crate.path("manifest_path").asText()).resolveSibling(""));
+                crate.path("name").asString(),
+                Path.of(crate.path("manifest_path").asString()).resolveSibling(""));
           }
         }
       }

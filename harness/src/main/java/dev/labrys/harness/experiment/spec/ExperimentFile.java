@@ -3,7 +3,6 @@ package dev.labrys.harness.experiment.spec;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.labrys.checker.run.RunCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
@@ -24,6 +23,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /// The contents of `experiment.json`. Reading it does not require the system under test.
 ///
@@ -293,9 +293,9 @@ public record ExperimentFile(
             value.isArray()
                 ? value
                     .valueStream()
-                    .map(item -> item.isValueNode() ? item.asText() : item.toString())
+                    .map(item -> item.isValueNode() ? item.asString() : item.toString())
                     .collect(Collectors.joining(" "))
-                : value.asText();
+                : value.asString();
         settings.add(new RunReport.Setting(key, text));
       }
     }

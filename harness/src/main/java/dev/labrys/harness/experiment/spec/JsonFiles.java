@@ -4,25 +4,6 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.EnumNamingStrategies;
-import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.exc.InvalidFormatException;
-import com.fasterxml.jackson.databind.exc.MismatchedInputException;
-import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -34,6 +15,23 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.EnumNamingStrategies;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.exc.InvalidFormatException;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Reads and writes records as JSON, with field names and enum constants in kebab case.
 ///
@@ -55,17 +53,18 @@ public final class JsonFiles {
                   .build())
           .propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
           .enumNamingStrategy(EnumNamingStrategies.KEBAB_CASE)
-          .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
-          .defaultPropertyInclusion(
+          .changeDefaultVisibility(rules -> rules.withIsGetterVisibility(Visibility.NONE))
+          .changeDefaultPropertyInclusion(_ ->
               JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
-          .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
-          .enable(
-              DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS,
-              DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .addModule(new Jdk8Module())
+          .changeDefaultNullHandling(_ -> JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+          .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+          .disable(EnumFeature.READ_ENUMS_USING_TO_STRING, EnumFeature.WRITE_ENUMS_USING_TO_STRING)
+          .disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
           .withConfigOverride(
               Optional.class,
-              optional -> optional.setSetterInfo(JsonSetter.Value.construct(Nulls.SET, Nulls.SET)))
+              optional ->
+                  optional.setNullHandling(JsonSetter.Value.construct(Nulls.SET, Nulls.SET)))
           .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
           .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
           .build();
@@ -79,12 +78,12 @@ public final class JsonFiles {
   }
 
   /// Returns the text that [#write] writes.
-  public static String text(Record value) throws IOException {
+  public static String text(Record value) {
     return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(value) + "\n";
   }
 
   /// Returns `value` as a single line, including the line break.
-  public static String line(Record value) throws IOException {
+  public static String line(Record value) {
     return MAPPER.writeValueAsString(value) + "\n";
   }
 
@@ -140,7 +139,7 @@ public final class JsonFiles {
     try {
       return Optional.ofNullable(MAPPER.readValue(text, type))
           .orElseThrow(() -> new MalformedRunException(file + ": expected a single JSON object"));
-    } catch (JsonProcessingException e) {
+    } catch (JacksonException e) {
       String position =
           Optional.ofNullable(e.getLocation())
               .map(at -> ":%d:%d".formatted(at.getLineNr(), at.getColumnNr()))
@@ -149,10 +148,10 @@ public final class JsonFiles {
     }
   }
 
-  private static String reason(JsonProcessingException error) {
-    String field = error instanceof JsonMappingException mapping ? field(mapping) : "";
+  private static String reason(JacksonException error) {
+    String field = field(error);
     return switch (error) {
-      case JsonEOFException _ -> "unexpected end of file";
+      case UnexpectedEndOfInputException _ -> "unexpected end of file";
       case UnrecognizedPropertyException _ -> "unknown field " + field;
       case InvalidFormatException e when e.getTargetType().isEnum() ->
           "%s: '%s' is not one of %s".formatted(field, e.getValue(), constants(e.getTargetType()));
@@ -163,17 +162,17 @@ public final class JsonFiles {
     };
   }
 
-  private static @Nullable String causeMessage(JsonProcessingException error) {
+  private static @Nullable String causeMessage(JacksonException error) {
     return switch (error.getCause()) {
       case null -> error.getOriginalMessage();
-      case JsonProcessingException cause -> reason(cause);
+      case JacksonException cause -> reason(cause);
       case Throwable cause -> cause.getMessage();
     };
   }
 
-  private static String field(JsonMappingException error) {
+  private static String field(JacksonException error) {
     return error.getPath().stream()
-        .map(step -> step.getFieldName() == null ? "" + step.getIndex() : step.getFieldName())
+        .map(step -> step.getPropertyName() == null ? "" + step.getIndex() : step.getPropertyName())
         .collect(Collectors.joining("."));
   }
 

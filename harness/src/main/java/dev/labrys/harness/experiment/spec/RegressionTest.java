@@ -1,6 +1,5 @@
 package dev.labrys.harness.experiment.spec;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.Deployment;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.StringNode;
 
 /// A regression test, as `labrys keep` writes it: a few plans that showed a finding, and how many
 /// other seeds to try with them.
@@ -121,7 +121,7 @@ public record RegressionTest(
   ///
   /// @param entry its description, in the syntax of a [KnownFinding]
   public static String howToAccept(String entry) {
-    return "add %s to \"known\" in the file".formatted(TextNode.valueOf(entry));
+    return "add %s to \"known\" in the file".formatted(StringNode.valueOf(entry));
   }
 
   /// Returns the runs of the plans.

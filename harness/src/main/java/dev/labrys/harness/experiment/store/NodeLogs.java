@@ -1,8 +1,5 @@
 package dev.labrys.harness.experiment.store;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import dev.labrys.harness.report.RunReport;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,6 +13,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /// Reads node logs and converts their timestamps to times relative to the start of the run.
 ///
@@ -80,25 +82,25 @@ public final class NodeLogs {
     long time = lastTimestamp;
     RunReport.Level level = null;
     StringBuilder text = new StringBuilder();
-    try (JsonParser json = JSON.createParser(line)) {
+    try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), line)) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
         return parsePlainText(line, lastTimestamp);
       }
-      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+      for (String name = json.nextName(); name != null; name = json.nextName()) {
         json.nextToken();
         if (name.equals("nanos")) {
           time = Math.max(0, json.getValueAsLong() - originNanos);
         } else if (name.equals("level")) {
-          level = level(json.getText());
+          level = level(json.getString());
         } else if (name.equals("event")) {
-          text.insert(0, json.getText() + " ");
+          text.insert(0, json.getString() + " ");
         }
         if (!COLUMN_FIELDS.contains(name) && !name.equals("event")) {
-          text.append(' ').append(name).append('=').append(json.getText());
+          text.append(' ').append(name).append('=').append(json.getString());
         }
         json.skipChildren();
       }
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       return parsePlainText(line, lastTimestamp);
     }
     return new RunReport.LogLine(

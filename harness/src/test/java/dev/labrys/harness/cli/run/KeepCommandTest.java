@@ -3,8 +3,6 @@ package dev.labrys.harness.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.experiment.spec.FailureRate;
@@ -16,6 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 @Tag("gate")
 final class KeepCommandTest {
@@ -87,7 +87,7 @@ final class KeepCommandTest {
   void doesNotPassIfMostRunsTestNothing() throws IOException {
     ObjectNode test =
         (ObjectNode) new ObjectMapper().readTree(folder.resolve(first("testdata/labrys")).toFile());
-    ObjectNode tooShort = test.withArray("plans").get(0).deepCopy();
+    ObjectNode tooShort = (ObjectNode) test.withArray("plans").get(0).deepCopy();
     tooShort.withObject("load").put("time-nanos", 100_000_000).put("rate", 0.01);
     test.withArray("plans").addAll(Collections.nCopies(7, tooShort));
     Files.writeString(folder.resolve("short.json"), test.toString());

@@ -3,8 +3,6 @@ package dev.labrys.harness.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
@@ -24,6 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /// Tests what a user sees in a terminal, and the commands that need no arguments.
 final class TerminalOutputTest {
@@ -136,15 +136,16 @@ final class TerminalOutputTest {
                 .<JsonNode>readValues(firstRun().history().toFile())
                 .readAll()
                 .stream()
-                .takeWhile(event -> !event.at("/value/phase").asText().equals("FINAL_READS"))
+                .takeWhile(event -> !event.at("/value/phase").asString().equals("FINAL_READS"))
                 .toList();
     Map<String, Long> types =
         events.stream()
             .collect(
-                Collectors.groupingBy(event -> event.path("type").asText(), Collectors.counting()));
+                Collectors.groupingBy(
+                    event -> event.path("type").asString(), Collectors.counting()));
     List<Double> heals =
         events.stream()
-            .filter(event -> event.at("/value/phase").asText().equals("HEALED"))
+            .filter(event -> event.at("/value/phase").asString().equals("HEALED"))
             .map(TerminalOutputTest::seconds)
             .toList();
     long terms =
@@ -183,9 +184,9 @@ final class TerminalOutputTest {
     Map<JsonNode, String> pending = new HashMap<>();
     List<Double> times = new ArrayList<>();
     for (JsonNode event : events) {
-      if (event.path("type").asText().equals("invoke")) {
-        pending.put(event.path("process"), event.path("f").asText());
-      } else if (event.path("type").asText().equals("ok")
+      if (event.path("type").asString().equals("invoke")) {
+        pending.put(event.path("process"), event.path("f").asString());
+      } else if (event.path("type").asString().equals("ok")
           && "write".equals(pending.get(event.path("process")))) {
         times.add(seconds(event));
       }

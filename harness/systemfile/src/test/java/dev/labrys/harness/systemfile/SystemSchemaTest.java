@@ -2,13 +2,10 @@ package dev.labrys.harness.systemfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
+import com.networknt.schema.Error;
 import com.networknt.schema.InputFormat;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.container.ComposeSpec;
@@ -25,6 +22,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
 
 /// Generates the schema of system files from [Field].
 final class SystemSchemaTest {
@@ -70,8 +70,8 @@ final class SystemSchemaTest {
     assertThat(errors(yaml)).isNotEmpty();
   }
 
-  private static Set<ValidationMessage> errors(String yaml) {
-    return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+  private static List<Error> errors(String yaml) {
+    return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
         .getSchema(new ObjectMapper().<JsonNode>valueToTree(schema()))
         .validate(yaml, InputFormat.YAML);
   }

@@ -140,11 +140,11 @@ final class LauncherTest {
 
   @ParameterizedTest
   @CsvSource({
-    "apt-get apt-cache, apt-get install openjdk-25-jdk-headless maven",
-    "apt-get conda, conda create -y -p ~/.jdks/labrys -c conda-forge openjdk=25 maven",
+    "apt-get apt-cache, apt-get install openjdk-25-jdk-headless",
+    "apt-get conda, conda create -y -p ~/.jdks/labrys -c conda-forge openjdk=25",
     "apt-get, ~/.local/bin/micromamba create",
-    "dnf, dnf install java-25-openjdk-devel maven",
-    "brew, brew install openjdk maven"
+    "dnf, dnf install java-25-openjdk-devel",
+    "brew, brew install openjdk"
   })
   void namesAllThatIsMissingWithACommandForThisSystem(String programs, String command)
       throws Exception {
@@ -153,7 +153,7 @@ final class LauncherTest {
       script(machine.resolve("tools/" + program), "#!/bin/sh\necho found");
     }
 
-    assertThat(run(Map.of(), "--version").err()).contains("a JDK 25 or newer and Maven", command);
+    assertThat(run(Map.of(), "--version").err()).contains("a JDK 25 or newer", command, "Maven");
   }
 
   @Test
@@ -298,7 +298,7 @@ final class LauncherTest {
     Ending ending = run(Map.of(), "--version");
 
     assertThat(ending.code()).isEqualTo(69);
-    assertThat(ending.err()).contains("needs Maven 3.6.3 or newer");
+    assertThat(ending.err()).contains("needs Maven 3.10 or newer");
   }
 
   @Test

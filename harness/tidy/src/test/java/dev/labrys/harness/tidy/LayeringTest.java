@@ -41,9 +41,14 @@ final class LayeringTest {
   private static final Map<String, List<String>> ALLOWED =
       new TreeMap<>(
           Map.ofEntries(
-              may("history", "com.fasterxml.jackson.core.."),
+              may("history", "tools.jackson.core.."),
               may("sdk"),
-              may("history.record", "history", "sdk", "com.fasterxml.jackson.."),
+              may(
+                  "history.record",
+                  "history",
+                  "sdk",
+                  "com.fasterxml.jackson.annotation",
+                  "tools.jackson.."),
               may("checker", "history"),
               may("checker.run", "history", "history.record", "checker"),
               may(
@@ -118,7 +123,8 @@ final class LayeringTest {
                   "cluster",
                   "cluster.keyvalue",
                   "cluster.keyvalue.line",
-                  "com.fasterxml.jackson.."),
+                  "com.fasterxml.jackson.annotation",
+                  "tools.jackson.."),
               may("cluster.keyvalue.store", "cluster.keyvalue.wire"),
               may(
                   "cluster.keyvalue",
@@ -141,7 +147,8 @@ final class LayeringTest {
                   "cluster",
                   "nemesis.toxiproxy",
                   "eu.rekawek.toxiproxy..",
-                  "com.fasterxml.jackson.."),
+                  "com.fasterxml.jackson.annotation",
+                  "tools.jackson.."),
               may("cluster.machine", "cluster", "history"),
               may("cluster.existing", "cluster", "cluster.machine"),
               may(
@@ -159,7 +166,8 @@ final class LayeringTest {
                   "cluster.existing",
                   "org.testcontainers..",
                   "org.apache.commons..",
-                  "com.fasterxml.jackson..",
+                  "com.fasterxml.jackson.annotation",
+                  "tools.jackson..",
                   "com.github.dockerjava.."),
               may(
                   "harness.systemfile",
@@ -170,7 +178,8 @@ final class LayeringTest {
                   "cluster.sql",
                   "cluster.process",
                   "workload",
-                  "com.fasterxml.jackson..",
+                  "com.fasterxml.jackson.annotation",
+                  "tools.jackson..",
                   "cluster.container",
                   "simulator.api",
                   "history.record",
@@ -202,13 +211,12 @@ final class LayeringTest {
                   "cluster.keyvalue.line",
                   "history.record"),
               may("workload", "history.record", "history", "cluster", "checker", "checker.run"),
+              may("nemesis", "history.record", "history", "cluster", "tools.jackson.core.."),
               may(
-                  "nemesis",
-                  "history.record",
-                  "history",
-                  "cluster",
-                  "com.fasterxml.jackson.core.."),
-              may("nemesis.toxiproxy", "com.fasterxml.jackson..", "com.sun.net.httpserver"),
+                  "nemesis.toxiproxy",
+                  "com.fasterxml.jackson.annotation",
+                  "tools.jackson..",
+                  "com.sun.net.httpserver"),
               may(
                   "harness.campaign",
                   "simulator.api",
@@ -310,9 +318,10 @@ final class LayeringTest {
                   "nemesis",
                   "nemesis.toxiproxy",
                   "harness.report",
-                  "com.fasterxml.jackson.."),
+                  "com.fasterxml.jackson.annotation",
+                  "tools.jackson.."),
               may("harness.junit", "history", "checker", "harness.report", "org.opentest4j"),
-              may("harness.report", "history", "checker", "com.fasterxml.jackson.core..")));
+              may("harness.report", "history", "checker", "tools.jackson.core..")));
 
   private static final long MAX_FILES_PER_PACKAGE = 43;
 

@@ -1,10 +1,5 @@
 package dev.labrys.nemesis.toxiproxy.internal;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +7,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A JSON object in a request, parsed as Toxiproxy parses it: keys are case-insensitive, `null`
 /// means absent, unknown keys and trailing content are ignored, and types are not coerced.
@@ -19,11 +21,13 @@ import java.util.function.Predicate;
 /// @param fields the values by lower-case name
 public record Json(Map<String, JsonNode> fields) {
   private static final ObjectMapper MAPPER =
-      new ObjectMapper(
-          JsonFactory.builder()
-              .streamReadConstraints(
-                  StreamReadConstraints.builder().maxNestingDepth(Limits.DEPTH).build())
-              .build());
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder().maxNestingDepth(Limits.DEPTH).build())
+                  .build())
+          .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
 
   /// Parses `body` as an object. JSON `null` is treated as an empty object.
   public static Json parseObject(String body) throws ApiException {
@@ -40,7 +44,7 @@ public record Json(Map<String, JsonNode> fields) {
   }
 
   public Optional<String> text(String name) throws ApiException {
-    Optional<String> text = field(name, JsonNode::isTextual, "string").map(JsonNode::textValue);
+    Optional<String> text = field(name, JsonNode::isString, "string").map(JsonNode::stringValue);
     if (text.isPresent() && text.get().length() > Limits.TEXT) {
       throw ApiException.badBody(name + " is longer than %d characters".formatted(Limits.TEXT));
     }
@@ -56,7 +60,7 @@ public record Json(Map<String, JsonNode> fields) {
   }
 
   public Optional<Float> real(String name) throws ApiException {
-    return field(name, value -> value.isNumber() && Float.isFinite(value.floatValue()), "float32")
+    return field(name, value -> value.floatValueOpt().isPresent(), "float32")
         .map(JsonNode::floatValue);
   }
 
@@ -95,7 +99,7 @@ public record Json(Map<String, JsonNode> fields) {
     }
     try {
       return MAPPER.readTree(body);
-    } catch (IOException e) {
+    } catch (JacksonException e) {
       String problem = String.valueOf(e.getMessage());
       throw ApiException.badBody(problem.lines().findFirst().orElse("unexpected EOF"));
     }

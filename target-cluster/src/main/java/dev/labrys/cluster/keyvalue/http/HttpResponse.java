@@ -84,7 +84,7 @@ public record HttpResponse(
 
   /// Returns the body, if it is certain to be whole.
   String wholeBody() throws IOException {
-    if (isDelimited || HttpText.json(body).isContainerNode()) {
+    if (isDelimited || HttpText.json(body).isContainer()) {
       return body;
     }
     throw new IOException(

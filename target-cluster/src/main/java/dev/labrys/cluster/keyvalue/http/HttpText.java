@@ -1,12 +1,5 @@
 package dev.labrys.cluster.keyvalue.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.keyvalue.line.LineConnection;
@@ -22,6 +15,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.StringNode;
 
 /// A part of a request or a reply, with placeholders such as `{key}`, `{/kvs/0/value|from-base64}`
 /// and `{header.etag}`. All other braces are text, so JSON needs no escapes.
@@ -29,8 +28,7 @@ record HttpText(String text) {
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\{([\\w/][\\w./~-]*)((?:\\|[\\w-]+)*)}");
   private static final List<String> FILTERS = List.of("json", "base64", "from-base64", "url");
-  private static final ObjectMapper JSON =
-      JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+  private static final ObjectMapper JSON = JsonMapper.shared();
 
   /// Provides the values of placeholders.
   @FunctionalInterface
@@ -70,7 +68,7 @@ record HttpText(String text) {
   static JsonNode json(String text) {
     try {
       return JSON.readTree(text);
-    } catch (JsonProcessingException _) {
+    } catch (JacksonException _) {
       return MissingNode.getInstance();
     }
   }
@@ -95,7 +93,7 @@ record HttpText(String text) {
       JsonNode value = values.get(placeholder.group(1));
       List<String> filters = filters(placeholder);
       for (String filter : filters) {
-        value = TextNode.valueOf(apply(filter, value));
+        value = StringNode.valueOf(apply(filter, value));
       }
       String result = filters.contains("url") ? plain(value) : escape.apply(plain(value));
       placeholder.appendReplacement(filled, Matcher.quoteReplacement(result));
@@ -126,6 +124,6 @@ record HttpText(String text) {
   }
 
   private static String plain(JsonNode value) {
-    return value.isTextual() ? value.asText() : value.toString();
+    return value.isString() ? value.asString() : value.toString();
   }
 }

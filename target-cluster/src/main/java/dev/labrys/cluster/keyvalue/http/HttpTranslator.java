@@ -1,7 +1,5 @@
 package dev.labrys.cluster.keyvalue.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.credentials.Credentials;
@@ -25,6 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /// Answers the requests of the line protocol by sending HTTP requests, as a gateway would. Each has
 /// its own connection, and is never repeated or redirected.
@@ -196,8 +196,7 @@ public final class HttpTranslator implements Dialer {
     fields.put("Content-Length", Integer.toString(body.getBytes(StandardCharsets.UTF_8).length));
     if (!body.isEmpty()) {
       fields.put(
-          "Content-Type",
-          HttpText.json(body).isContainerNode() ? "application/json" : "text/plain");
+          "Content-Type", HttpText.json(body).isContainer() ? "application/json" : "text/plain");
     }
     for (Map.Entry<String, HttpText> header : headers.entrySet()) {
       if (credentials.login().isPresent()
@@ -242,7 +241,7 @@ public final class HttpTranslator implements Dialer {
                                     (user.user() + ":" + user.password().get())
                                         .getBytes(StandardCharsets.UTF_8));
                   });
-      return TextNode.valueOf(
+      return StringNode.valueOf(
           login.orElse(own.getOrDefault(name, settings.getOrDefault(name, ""))));
     };
   }
@@ -257,13 +256,13 @@ public final class HttpTranslator implements Dialer {
       }
       if (name.startsWith("header.")) {
         String header = name.substring("header.".length()).toLowerCase(Locale.ROOT);
-        return TextNode.valueOf(
+        return StringNode.valueOf(
             Optional.ofNullable(response.headers().get(header))
                 .orElseThrow(() -> new IOException(missing)));
       }
       return switch (name) {
-        case "body" -> TextNode.valueOf(response.wholeBody());
-        case "match" -> TextNode.valueOf(match);
+        case "body" -> StringNode.valueOf(response.wholeBody());
+        case "match" -> StringNode.valueOf(match);
         default -> others.get(name);
       };
     };

@@ -1,11 +1,6 @@
 package dev.labrys.harness.systemfile.artifacts;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.labrys.cluster.ClientFactory;
 import dev.labrys.cluster.NodeFault;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -36,6 +31,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /// A user's workloads, client and faults, in a form that a saved run can load again: a source file,
 /// or one object of a class that is already compiled. Loading either executes it.
@@ -51,10 +50,12 @@ public record JavaCode(String path, String className, String state) {
   private static final Pattern OBJECT = Pattern.compile("(.+?)!([\\w.$]+)(\\{.*})");
   private static final ObjectMapper JSON =
       JsonMapper.builder()
-          .visibility(PropertyAccessor.GETTER, Visibility.NONE)
-          .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
-          .visibility(PropertyAccessor.FIELD, Visibility.ANY)
-          .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+          .changeDefaultVisibility(rules ->
+              rules
+                  .with(Visibility.NONE)
+                  .withFieldVisibility(Visibility.ANY)
+                  .withCreatorVisibility(Visibility.ANY))
+          .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();
 
   /// Classes can't be unloaded, so each is loaded once for the whole process. This also keeps an
@@ -86,7 +87,7 @@ public record JavaCode(String path, String className, String state) {
       Object _ = JSON.readValue(state, type);
       URI location = type.getProtectionDomain().getCodeSource().getLocation().toURI();
       return new JavaCode(Path.of(location).toString(), type.getName(), state);
-    } catch (IOException | URISyntaxException e) {
+    } catch (IOException | JacksonException | URISyntaxException e) {
       throw new InvalidInputException(
           "a run saves its test for replays, so %s must be a record of plain values, or a static class without fields"
               .formatted(type.getName()),
@@ -129,7 +130,7 @@ public record JavaCode(String path, String className, String state) {
   private List<Object> load() throws IOException {
     try {
       return className.isEmpty() ? loadFile() : List.of(JSON.readValue(state, findClass()));
-    } catch (ReflectiveOperationException | LinkageError | JsonProcessingException e) {
+    } catch (ReflectiveOperationException | LinkageError | JacksonException e) {
       throw new InvalidInputException(
           "can't load %s: %s".formatted(this, Objects.requireNonNullElse(e.getCause(), e)), e);
     }
