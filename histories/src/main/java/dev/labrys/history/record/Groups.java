@@ -43,13 +43,13 @@ public final class Groups {
   /// @throws IllegalArgumentException if there are too many groups
   synchronized void add(long nanos, Entry.GroupsReported report) {
     String node = report.node();
-    reports.computeIfAbsent(node, unused -> new TreeMap<>()).put(nanos, report);
+    reports.computeIfAbsent(node, _ -> new TreeMap<>()).put(nanos, report);
     Map<String, NodeStatus> statuses = report.statuses().orElseGet(TreeMap::new);
     for (String group : statuses.keySet()) {
       if (!members.containsKey(group) && members.size() == MAX_GROUPS) {
         throw new IllegalArgumentException("a run has at most %d groups".formatted(MAX_GROUPS));
       }
-      members.computeIfAbsent(group, unused -> new TreeSet<>()).add(node);
+      members.computeIfAbsent(group, _ -> new TreeSet<>()).add(node);
     }
     if (report.statuses().isPresent()) {
       update(replicas, node, nanos, Set.copyOf(statuses.keySet()));
@@ -60,7 +60,7 @@ public final class Groups {
       }
       Optional<NodeStatus> status = Optional.ofNullable(statuses.get(group));
       periods
-          .computeIfAbsent(group, unused -> new NodePeriods())
+          .computeIfAbsent(group, _ -> new NodePeriods())
           .observe(
               nanos,
               node,
@@ -72,7 +72,7 @@ public final class Groups {
   private static <T> void update(
       Map<String, NavigableMap<Long, T>> series, String key, long nanos, T value) {
     if (!valueAt(series, key, nanos).equals(Optional.of(value))) {
-      series.computeIfAbsent(key, unused -> new TreeMap<>()).put(nanos, value);
+      series.computeIfAbsent(key, _ -> new TreeMap<>()).put(nanos, value);
     }
   }
 

@@ -44,7 +44,7 @@ public final class RunEvents {
       default -> {}
     }
     entries.add(timed);
-    entriesByType.computeIfAbsent(timed.entry().getClass(), unused -> new ArrayList<>()).add(timed);
+    entriesByType.computeIfAbsent(timed.entry().getClass(), _ -> new ArrayList<>()).add(timed);
     extendTo(nanos);
   }
 
@@ -65,9 +65,8 @@ public final class RunEvents {
 
   private void onPoll(long nanos, Entry.Polled polled) {
     String node = polled.node();
-    Optional<NodeStatus> status =
-        polled.status().filter(unused -> polled.state() == NodeState.RUNNING);
-    polled.status().ifPresent(unused -> nodesWithStatus.add(node));
+    Optional<NodeStatus> status = polled.status().filter(_ -> polled.state() == NodeState.RUNNING);
+    polled.status().ifPresent(_ -> nodesWithStatus.add(node));
     Condition condition =
         switch (polled.state()) {
           case STOPPED -> Condition.DOWN;

@@ -176,7 +176,7 @@ public record RunHistory(
       Map<String, List<Operation>> byModel = new TreeMap<>();
       for (Operation operation : whole.operations()) {
         String model = models.get(operation.index());
-        byModel.computeIfAbsent(model, unused -> new ArrayList<>()).add(operation);
+        byModel.computeIfAbsent(model, _ -> new ArrayList<>()).add(operation);
       }
       Map<String, History> parts = new TreeMap<>();
       byModel.forEach(

@@ -75,7 +75,7 @@ public record RunRecord(RunHistory history, RunEvents events, Optional<Path> nod
       throw new DamagedRecordException(files.nodeEvents(), "the file is missing");
     }
     return new RunRecord(
-        history.build(), events, Optional.of(files.nodeEvents()).filter(unused -> hasNodeEvents));
+        history.build(), events, Optional.of(files.nodeEvents()).filter(_ -> hasNodeEvents));
   }
 
   private static OptionalLong writtenNodeEvents(RunEvents events) {
