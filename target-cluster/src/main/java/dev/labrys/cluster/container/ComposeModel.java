@@ -121,6 +121,7 @@ final class ComposeModel {
     }
     for (String field : List.of("pid", "ipc", "volumes_from")) {
       Stream.concat(Stream.of(service.path(field)), service.path(field).valueStream())
+          .filter(JsonNode::isString)
           .map(JsonNode::asString)
           .filter(value -> value.equals("host") || value.startsWith("container:"))
           .forEach(

@@ -113,7 +113,7 @@ final class ExperimentFileTest {
           "own-node"     | "any"  | 'any' is not one of leader, own-node
           "image"        | "@class" | field cluster.image is missing
           "nodes" : 3    | "nodes" : 3, "@class" : "java.io.File" | unknown field cluster.@class
-          "nodes" : 3    | "nodes" : 3, "nodes" : 5 | Duplicate field 'nodes'
+          "nodes" : 3    | "nodes" : 3, "nodes" : 5 | Duplicate Object property "nodes"
           "nodes" : 3    | "nodes" : "3"  | field cluster.nodes is missing or has the wrong type
           "nodes" : 3    | "nodes" : null | field cluster.nodes is missing or has the wrong type
           "no-op=false"  | null   | field cluster.settings.1 is missing

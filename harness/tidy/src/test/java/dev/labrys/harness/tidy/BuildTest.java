@@ -45,7 +45,7 @@ final class BuildTest {
                 .flatMap(pom -> Checkout.text(pom).orElseThrow().lines())
                 .filter(line -> line.contains("<executable>") && !line.contains(">mdbook<")))
         .isNotEmpty()
-        .allMatch(line -> line.contains("<executable>${jdk.bin}"));
+        .allMatch(line -> line.contains("<executable>${java.home}/bin/"));
   }
 
   @Test
