@@ -83,6 +83,7 @@ pub fn repeat_in_new_process(mut run: impl FnMut() -> bool) -> io::Result<()> {
 macro_rules! intercept {
     ($(fn $name:ident($env:pat $(, $parameter:ident: $type:ty)*) -> $result:ty $body:block)*) => {$(
         #[unsafe(no_mangle)]
+        #[allow(invalid_runtime_symbol_definitions, reason = "`open` is variadic")]
         unsafe extern "C" fn $name($($parameter: $type),*) -> $result {
             static ORIGINAL: AtomicPtr<c_void> = AtomicPtr::new(ptr::null_mut());
             // SAFETY: `simulate` borrows the node for as long as NODE is set, and the caller upholds

@@ -8,7 +8,6 @@ import dev.labrys.nemesis.links.ProxyServer.RejectedException;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import eu.rekawek.toxiproxy.model.ToxicList;
-import eu.rekawek.toxiproxy.model.toxic.Bandwidth;
 import eu.rekawek.toxiproxy.model.toxic.Latency;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -18,41 +17,35 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Toxics on Shopify's Toxiproxy, created before the first connection and never removed. Each
-/// direction has a `latency` toxic followed by a gate: a `bandwidth` toxic with a rate of zero,
-/// which its toxicity switches on and off. Raising the rate instead would crash the server, which
-/// changes attributes while connections are still using them.
+/// direction has one `latency` toxic, and a cut is a latency that outlasts any run.
 ///
-/// When a toxic is removed, that server drops any data it can't forward within five seconds, for
-/// example because of a closed gate or a dead node. Toxics are therefore only updated, and the
-/// latency only while the gate after it is open. If an update takes nearly that long because the
-/// receiver is not reading, the proxy is recreated, which closes its connections. A real network
-/// can break a connection, but never drops bytes from the middle of one.
+/// No other toxic holds data back in every version: `timeout` drops bytes from the middle of a
+/// connection, which a real network never does, and so does the removal of a toxic whose receiver
+/// is not reading. If an update is stuck on such a receiver, the proxy is recreated, which closes
+/// its connections.
 final class PermanentToxics implements Toxics {
-  /// The timeout of an update, which is shorter than the five seconds after which the server drops
-  /// data.
   private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration CUT_LATENCY = Duration.ofDays(3650);
 
   private final ExternalServer server;
   private final Config config;
 
-  /// The toxics of each direction; empty while their state is unknown because a call failed.
-  private final Map<Stream, Chain> chains = new EnumMap<>(Stream.class);
+  /// The toxic of each direction; empty while their state is unknown because a call failed.
+  private final Map<Stream, Latency> delays = new EnumMap<>(Stream.class);
 
   /// False from the time the proxy is recreated until it has been enabled.
   private boolean isEnabled = true;
 
-  private record Chain(Latency delay, Bandwidth gate) {}
-
-  /// The attributes of the toxics of one direction.
-  private record Attributes(long latencyMillis, long jitterMillis, boolean isBlocked) {
+  /// The attributes of the toxic of one direction.
+  private record Attributes(long latencyMillis, long jitterMillis) {
     static Attributes of(Optional<LinkState> state) throws IOException {
       if (state.isEmpty()) {
-        return new Attributes(0, 0, false);
+        return new Attributes(0, 0);
       }
       return switch (state.get()) {
-        case LinkState.Blocked _ -> new Attributes(0, 0, true);
+        case LinkState.Blocked _ -> new Attributes(CUT_LATENCY.toMillis(), 0);
         case LinkState.Delayed(long delay, long jitter) ->
-            new Attributes(Toxics.millis(delay), Toxics.millis(jitter), false);
+            new Attributes(Toxics.millis(delay), Toxics.millis(jitter));
         case LinkState.Unreliable _ ->
             throw new IOException("this Toxiproxy server does not support message faults");
         case LinkState.Lossy _ -> throw new UnsupportedOperationException(Links.NO_PACKETS);
@@ -85,41 +78,31 @@ final class PermanentToxics implements Toxics {
   }
 
   private boolean tryUpdate(Map<Stream, Optional<LinkState>> desired) throws IOException {
-    Map<Stream, Chain> current = Map.copyOf(chains);
-    chains.clear();
+    Map<Stream, Latency> current = Map.copyOf(delays);
+    delays.clear();
     try {
       for (Stream stream : Stream.values()) {
-        Chain chain = current.get(stream);
-        if (chain == null) {
+        Latency delay = current.get(stream);
+        if (delay == null) {
           return false;
         }
-        update(chain, Attributes.of(desired.getOrDefault(stream, Optional.empty())));
+        update(delay, Attributes.of(desired.getOrDefault(stream, Optional.empty())));
       }
     } catch (SocketTimeoutException | RejectedException _) {
       // The update is stuck, or another client deleted the toxic or the proxy.
       return false;
     }
-    chains.putAll(current);
+    delays.putAll(current);
     return true;
   }
 
-  private void update(Chain chain, Attributes target) throws IOException {
-    if ((chain.gate().getToxicity() > 0) != target.isBlocked()) {
-      server.call(
-          UPDATE_TIMEOUT,
-          () -> {
-            chain.gate().setToxicity(target.isBlocked() ? 1 : 0);
-            return chain;
-          });
+  /// Each update releases the data that the toxic is holding, so a cut must be the last one.
+  private void update(Latency toxic, Attributes target) throws IOException {
+    if (toxic.getJitter() != target.jitterMillis()) {
+      server.call(UPDATE_TIMEOUT, () -> toxic.setJitter(target.jitterMillis()));
     }
-    if (target.isBlocked()) {
-      return;
-    }
-    if (chain.delay().getLatency() != target.latencyMillis()) {
-      server.call(UPDATE_TIMEOUT, () -> chain.delay().setLatency(target.latencyMillis()));
-    }
-    if (chain.delay().getJitter() != target.jitterMillis()) {
-      server.call(UPDATE_TIMEOUT, () -> chain.delay().setJitter(target.jitterMillis()));
+    if (toxic.getLatency() != target.latencyMillis()) {
+      server.call(UPDATE_TIMEOUT, () -> toxic.setLatency(target.latencyMillis()));
     }
   }
 
@@ -146,11 +129,8 @@ final class PermanentToxics implements Toxics {
       Latency delay =
           server.call(
               () -> toxics.latency("delay-" + stream.apiName(), direction, target.latencyMillis()));
-      Bandwidth gate =
-          server.call(() -> toxics.bandwidth("gate-" + stream.apiName(), direction, 0));
-      Chain chain = new Chain(delay, gate);
-      update(chain, target);
-      chains.put(stream, chain);
+      update(delay, target);
+      delays.put(stream, delay);
     }
   }
 }

@@ -95,10 +95,10 @@ final class PermanentToxicsTest {
   }
 
   private static String response(String path, String body) {
-    if (path.contains("/toxics/gate-")) {
+    if (path.contains("/toxics/delay-")) {
       String stream = path.substring(path.lastIndexOf('-') + 1);
-      return "{\"name\":\"gate-%s\",\"stream\":\"%1$s\",\"attributes\":{\"rate\":0},%s"
-          .formatted(stream, body.substring(1));
+      return "{\"name\":\"delay-%s\",\"stream\":\"%1$s\",\"toxicity\":1,\"attributes\":{\"latency\":0,\"jitter\":0}}"
+          .formatted(stream);
     }
     return path.endsWith("/toxics") ? body : PROXY;
   }
@@ -109,8 +109,8 @@ final class PermanentToxicsTest {
 
     toxics.set(Map.of(Stream.DOWNSTREAM, HELD));
 
-    assertThat(asked).hasSize(11);
-    assertThat(asked.get(0)).isEqualTo("POST /proxies/p/toxics/gate-downstream {\"toxicity\":1.0}");
+    assertThat(asked).hasSize(8);
+    assertThat(asked.get(0)).startsWith("POST /proxies/p/toxics/delay-downstream ");
     assertThat(asked.get(1)).isEqualTo("DELETE /proxies/p");
     assertThat(asked.get(2))
         .startsWith("POST /proxies {")
@@ -118,9 +118,7 @@ final class PermanentToxicsTest {
     assertThat(asked.subList(3, 5))
         .containsExactly(
             "POST /proxies/p {\"enabled\":false}", "POST /proxies/p {\"listen\":\"127.0.0.1:1\"}");
-    assertThat(asked.subList(5, 10))
-        .filteredOn(each -> !each.startsWith("POST /proxies/p/toxics {"))
-        .containsExactly("POST /proxies/p/toxics/gate-upstream {\"toxicity\":0.0}");
+    assertThat(asked.subList(5, 7)).allMatch(each -> each.startsWith("POST /proxies/p/toxics {"));
     assertThat(asked.getLast()).isEqualTo(ENABLE);
   }
 
