@@ -78,6 +78,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>tracer</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <commandlineArgs>-cp %classpath dev.labrys.cluster.machine.TracerProgram "${project.build.directory}/stub"</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
             <id>site</id>
             <phase>prepare-package</phase>
             <goals>

@@ -230,7 +230,8 @@ public enum FaultKind {
           .targets(LEADER, ONE, MINORITY, MAJORITY)
           // The maximum drift that leases tolerate.
           .option(TIMER_RATE, Percentage.of(-5), Percentage.of(5))
-          .needs(Capability.DRIFT_TIMERS)
+          .needs(Capability.SLOW_TIMERS)
+          .needsIf(fault -> millionths(fault, TIMER_RATE) > 0, Capability.SPEED_UP_TIMERS)
           .hazard(Hazard.CLOCK)
           .conditions(fault -> DEFAULT.with(Timers.drifting(millionths(fault, TIMER_RATE))))
           .phrases(fault ->

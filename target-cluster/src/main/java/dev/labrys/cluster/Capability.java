@@ -21,9 +21,12 @@ public enum Capability {
       "drop, duplicate and reorder messages between nodes",
       "--links proxies, and the field 'framing' in the system file"),
   DROP_PACKETS("drop packets between nodes", "--links kernel"),
-  STALL_TIMERS("stall the timers of a node", Needs.SELF_INJECTION),
+  STALL_TIMERS("stall the timers of a node", Needs.REAL_OR_SIMULATED),
   STALL_THREADS("make one thread of a node oversleep", Needs.SIMULATED_SERVER),
-  DRIFT_TIMERS("make the timers of a node faster or slower", Needs.SELF_INJECTION),
+  SLOW_TIMERS("make the timers of a node slower", Needs.REAL_OR_SIMULATED),
+  SPEED_UP_TIMERS(
+      "make the timers of a node faster",
+      "--deploy simulation, because a real monotonic clock can't be set back afterward"),
   TRANSFER_LEADERSHIP(
       "transfer leadership to a node", "'transfer' under 'admin' in the system file"),
   CHANGE_MEMBERS(
@@ -38,15 +41,13 @@ public enum Capability {
   CHANGE_VERSIONS(
       "restart a node with another version",
       "a server with the setting 'upgrade-to' or 'downgrade-to'"),
-  SHIFT_CLOCK(
-      "shift the wall clock of a node",
-      "labrys-raft on this machine; no other system's clock can be shifted"),
+  SHIFT_CLOCK("shift the wall clock of a node", "real nodes"),
   LOSE_UNSYNCED_WRITES("lose the data that a node did not sync", Needs.OWN_DISKS),
   FILL_DISK("fill the disk of a node", Needs.OWN_DISKS),
-  STALL_DISK("make syncs of a node's disk hang", Needs.OWN_DISKS),
-  PROTECT_DISK("make the disk of a node read-only", Needs.SELF_INJECTION),
-  FAIL_SYNCS("make syncs of a node's disk fail", Needs.SELF_INJECTION),
-  DELAY_SYNCS("slow down syncs of a node's disk", Needs.SELF_INJECTION),
+  STALL_DISK("make syncs of a node's disk hang", Needs.REAL_OR_SIMULATED),
+  PROTECT_DISK("make the disk of a node read-only", Needs.REAL_OR_SIMULATED),
+  FAIL_SYNCS("make syncs of a node's disk fail", Needs.REAL_OR_SIMULATED),
+  DELAY_SYNCS("slow down syncs of a node's disk", Needs.REAL_OR_SIMULATED),
   DAMAGE_FILES("corrupt files of a stopped node", "the field 'files' in the system file"),
   WIPE_FILES("delete all files of a stopped node", Needs.REAL_OR_SIMULATED),
   ROLL_BACK_FILES("roll back the files of a node to its last start", Needs.REAL_OR_SIMULATED);
@@ -58,7 +59,7 @@ public enum Capability {
     static final String SIMULATED_SERVER = "a whole server, with --deploy simulation";
     static final String SIMULATED_LIBRARY =
         "a library whose adapter supports it, with --deploy simulation";
-    static final String SELF_INJECTION = "--deploy simulation, or nodes of labrys-raft";
+
     static final String LINKS = "--links proxies or --links kernel";
     static final String OWN_DISKS = "nodes that Labrys starts as root, or --deploy simulation";
   }

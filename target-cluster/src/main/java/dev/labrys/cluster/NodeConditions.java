@@ -147,7 +147,8 @@ public record NodeConditions(
       capabilities.require(Capability.STALL_THREADS);
     }
     if (timers.driftMillionths() != 0) {
-      capabilities.require(Capability.DRIFT_TIMERS);
+      capabilities.require(
+          timers.driftMillionths() < 0 ? Capability.SLOW_TIMERS : Capability.SPEED_UP_TIMERS);
     }
     disk.need().ifPresent(capabilities::require);
     files.need().ifPresent(capabilities::require);

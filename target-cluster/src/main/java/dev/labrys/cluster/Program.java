@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedMap;
@@ -166,31 +165,12 @@ public interface Program extends Extensible {
     boolean holds(NodeFiles.Part part, Path file);
   }
 
-  /// Injects faults into its own timers and disk on request.
-  interface SelfInjection {
+  /// Stalls its own timers on request, for machines on which it can't be traced.
+  interface LateTimers {
     /// Stalls all timers of a running node for `length`; zero ends the stall.
     ///
     /// @throws IOException if the request fails
     void stallTimers(Function<String, Address> ports, Duration length) throws IOException;
-
-    /// Sets the timer drift of a running node in parts per million; negative values slow timers
-    /// down.
-    ///
-    /// @throws IOException if the request fails
-    void driftTimers(Function<String, Address> ports, long millionths) throws IOException;
-
-    /// Simulates a disk fault inside a running node.
-    ///
-    /// @param syncDelay the latency added to each sync
-    /// @throws IOException if the request fails
-    void setDiskFault(Function<String, Address> ports, NodeConditions.Disk disk, Duration syncDelay)
-        throws IOException;
-  }
-
-  /// Reads the time through the C library, so that a preloaded library can shift it.
-  interface ShiftableClock {
-    /// Returns the wall clock of a running node in epoch milliseconds; empty if the request fails.
-    OptionalLong clockMillis(Function<String, Address> ports);
   }
 
   /// Shares an existing cluster with other users.

@@ -74,6 +74,7 @@ final class ClusterMonitor implements AutoCloseable {
     }
     if (cluster instanceof Cluster.Monitored local) {
       local.onStopTimeout(node -> recorder.record(new Entry.StopTimedOut(node.name())));
+      local.onIdleDisk(node -> recorder.record(new Entry.DiskWasIdle(node.name())));
       local.onStartTimeout((node, time) ->
           recorder.record(
               new Entry.StartTimedOut(node.name(), timeline.nowNanos() - time.toNanos())));

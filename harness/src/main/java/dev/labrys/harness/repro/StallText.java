@@ -33,7 +33,7 @@ public final class StallText {
   public static final String NO_LATE_TIMERS =
       """
       Labrys can't delay only the timers of these nodes, so it freezes the leader, which leaves the \
-      next one in the same state. With --deploy simulation, it tests late timers too.
+      next one in the same state. 'labrys run --list' says what stall-timers needs.
 
       """;
 

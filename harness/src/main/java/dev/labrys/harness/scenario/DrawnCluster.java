@@ -115,13 +115,19 @@ record DrawnCluster(
       return Optional.of("it affects a majority, and 'allow-majority-loss' is not set");
     }
     if (!fault.avoids(notTolerated)
-        || (fault.hazards().contains(Hazard.CLOCK) && !tolerances.contains(Tolerance.CLOCK_SKEW))
+        || (skewsClock(fault) && !tolerances.contains(Tolerance.CLOCK_SKEW))
         || (fault.changesMembers() && !toleratesChange(fault))) {
       return Optional.of("the system does not tolerate '%s'".formatted(fault.kind()));
     }
     return Feasible.unsupported(List.of(fault), capabilities).stream()
         .map(Feasible.Unsupported::reason)
         .findFirst();
+  }
+
+  /// The timers of a real node are stalled by pausing its monotonic clock, which also extends its leases.
+  private boolean skewsClock(Fault fault) {
+    return fault.hazards().contains(Hazard.CLOCK)
+        || (fault.kind() == FaultKind.STALL_TIMERS && !hasVirtualTime());
   }
 
   /// Returns whether the system tolerates a membership change. A server that is removed for good

@@ -107,6 +107,9 @@ public sealed interface Entry {
   /// A node was still running long after it was asked to shut down, so it was killed.
   record StopTimedOut(String node) implements Entry {}
 
+  /// The disk faults of a node have ended, without having delayed or failed any of its calls.
+  record DiskWasIdle(String node) implements Entry {}
+
   /// An upgrade or a downgrade has failed, or has moved the whole cluster.
   record RolloutEnded(String kind, boolean hasSucceeded) implements Entry {}
 

@@ -64,6 +64,7 @@ final class RunRecordTest {
           new Entry.FaultNested(2),
           new Entry.ValueRecorded("size", Value.of(3)),
           new Entry.StopTimedOut("n1"),
+          new Entry.DiskWasIdle("n1"),
           new Entry.HostLost("it is off"),
           new Entry.TriggerFired("n1"),
           new Entry.ChangesLost("n1"),

@@ -15,6 +15,7 @@ import dev.labrys.cluster.host.Subnet;
 import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.MachineCluster;
 import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.history.record.UnexpectedExit;
@@ -68,6 +69,7 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
             engine,
             program,
             MachineConditions.allUnsupported(UNSUPPORTED)
+                .with(MachineConditions.probeTracing())
                 .without(Capability.CHANGE_MEMBERS, UNSUPPORTED)
                 .with(program.offers()))
         .without(Capability.CHANGE_VERSIONS, UNSUPPORTED);
@@ -82,7 +84,8 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
     ComposeCluster cluster =
         new ComposeCluster(
             project,
-            new ClusterOptions(folder, nodes, links, Runbook.DEFAULT_TIMEOUT, Set.of()),
+            new ClusterOptions(
+                folder, nodes, links, Runbook.DEFAULT_TIMEOUT, Set.of(NodeProvision.TRACERS)),
             program);
     try {
       Files.createDirectories(folder);

@@ -5,6 +5,7 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.cluster.membership.Rejoins;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +48,14 @@ public final class ContainerCapabilities {
     if (!engine.isLocal() || !Files.isWritable(volumes)) {
       String reason = "this user has no write access to %s".formatted(volumes);
       all = all.probed(FILE_CAPABILITIES, Optional.of(reason));
+      // Such a user does not own the processes of the containers either.
+      all =
+          all.probed(
+              NodeProvision.TRACERS.enables(),
+              Optional.of("only the user who runs the engine can trace its containers"));
+      if (program instanceof Program.LateTimers) {
+        all = all.with(Capability.STALL_TIMERS);
+      }
       if (Rejoins.areNeeded(program)) {
         all = all.without(Capability.CHANGE_MEMBERS, reason);
       }

@@ -174,7 +174,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
         withoutRuns(path).forEach(part -> mounts.put(part, part));
       }
     }
-    machine.mountPaths(node).forEach(path -> mounts.put(NewContainer.containerPath(path), path));
+
     if (hasEventFiles) {
       // The image may run as any user.
       Path events = Files.write(options.folder().resolve(node + ".events"), new byte[0]);
@@ -240,7 +240,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
 
   @Override
   protected Readiness launch(NodeId node) throws IOException {
-    Launch launch = prepare(node, NewContainer::containerPath);
+    Launch launch = prepare(node);
     node(node).start(images.apply(node, access(node).release()), launch);
     return launch.ready();
   }
@@ -275,9 +275,6 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   /// Removes containers, network and volumes. Logs remain.
   @Override
   public void close() throws IOException {
-    for (NodeId node : nodes()) {
-      machine.release(node);
-    }
     try (Links _ = options.links();
         MachineConditions _ = machine) {
       removal.close();

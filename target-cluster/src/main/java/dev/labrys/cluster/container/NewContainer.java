@@ -155,11 +155,6 @@ final class NewContainer extends GenericContainer<NewContainer> {
         });
   }
 
-  /// Returns the path at which a host file or folder is mounted in the container.
-  static Path containerPath(Path path) {
-    return MOUNT_ROOT.resolve(path.toAbsolutePath().toString().substring(1));
-  }
-
   @Override
   protected void containerIsCreated(String containerId) {
     onCreated.accept(containerId);

@@ -81,6 +81,7 @@ public record ClusterFile(
     FAULTS,
     DATA_LOSS,
     SETUP,
+    TRACING,
     MAJORITY_LOSS;
 
     public String field() {
@@ -159,6 +160,7 @@ public record ClusterFile(
                 "allow-faults",
                 "allow-majority-loss",
                 "allow-data-loss",
+                "allow-tracing",
                 "allow-setup",
                 "data",
                 "nodes",

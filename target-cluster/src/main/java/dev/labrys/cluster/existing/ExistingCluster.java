@@ -7,6 +7,7 @@ import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.NodeAction;
+import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
@@ -17,6 +18,7 @@ import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.MachineCluster;
 import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
@@ -51,14 +53,7 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
           Capability.CHANGE_VERSIONS,
           Capability.LOSE_UNSYNCED_WRITES,
           Capability.FILL_DISK,
-          Capability.STALL_DISK,
           Capability.ROLL_BACK_FILES,
-          Capability.STALL_TIMERS,
-          Capability.DRIFT_TIMERS,
-          Capability.SHIFT_CLOCK,
-          Capability.PROTECT_DISK,
-          Capability.FAIL_SYNCS,
-          Capability.DELAY_SYNCS,
           Capability.DROP_MESSAGES);
 
   private final ClusterFile file;
@@ -66,6 +61,12 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
   private final Capabilities capabilities;
   private final AtomicInteger commandCount = new AtomicInteger();
   private volatile boolean hasClientCuts;
+
+  /// The nodes whose disks are failing.
+  private final Set<NodeId> failingDisks = ConcurrentHashMap.newKeySet();
+
+  /// What restarts a node that a failing disk has ended. It is kept until the node serves again.
+  private final Map<NodeId, Closeable> expectedCrashes = new ConcurrentHashMap<>();
 
   /// The nodes that have reported their status at least once.
   private final Set<NodeId> nodesWithStatus = ConcurrentHashMap.newKeySet();
@@ -81,7 +82,9 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
             file.nodes(),
             file.allows(Consent.FAULTS) ? connection.links() : Links.direct(),
             Runbook.DEFAULT_TIMEOUT,
-            Set.of()),
+            file.allows(Consent.FAULTS) && file.allows(Consent.TRACING)
+                ? Set.of(NodeProvision.TRACERS)
+                : Set.of()),
         program,
         node -> connection.get(node).home());
     this.file = file;
@@ -110,6 +113,11 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
     }
     Optional<String> dataProblem =
         file.missing(Consent.DATA_LOSS).or(() -> problem(ofNodes, Capability.WIPE_FILES));
+    Optional<String> tracerProblem =
+        file.missing(Consent.TRACING).or(() -> problem(ofNodes, Capability.SHIFT_CLOCK));
+    if (tracerProblem.isPresent()) {
+      found = found.probed(NodeProvision.TRACERS.enables(), tracerProblem);
+    }
     return found
         .probed(Capability.WIPE_FILES, dataProblem)
         .probed(
@@ -133,8 +141,9 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
 
   /// Undoes the remaining faults. Clients can still connect afterward.
   public void release() throws IOException {
-    try (Closeable _ = connection::release) {
-      options.links().close();
+    try (Closeable _ = connection::release;
+        Closeable _ = options.links()::close) {
+      BestEffort.forEach(nodes(), machine::release);
     }
   }
 
@@ -172,6 +181,22 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
       super.act(action, id);
       node.onStarted();
     }
+    if (action == NodeAction.START
+        && !failingDisks.contains(id)
+        && expectedCrashes.remove(id) instanceof Closeable expected) {
+      expected.close();
+    }
+  }
+
+  @Override
+  public void setConditions(NodeId id, NodeConditions conditions) throws IOException {
+    if (conditions.disk() != NodeConditions.Disk.FAILING
+        && conditions.disk() != NodeConditions.Disk.READ_ONLY) {
+      failingDisks.remove(id);
+    } else if (failingDisks.add(id) && !expectedCrashes.containsKey(id)) {
+      expectedCrashes.put(id, node(id).expectCrash());
+    }
+    super.setConditions(id, conditions);
   }
 
   @Override

@@ -179,6 +179,11 @@ final class ShellNode implements ExistingNode {
                 ? Optional.empty()
                 : command(NodeCommand.PID).isPresent() ? signalProblem : Optional.of(missing(name));
     return Capabilities.none()
+        .probed(
+            Capability.SHIFT_CLOCK,
+            command(NodeCommand.PID).isPresent()
+                ? Optional.empty()
+                : Optional.of("this needs 'pid' under 'commands' in " + file.file().getFileName()))
         .probed(Capability.KILL, problem.apply(NodeCommand.KILL))
         .probed(Capability.STOP, problem.apply(NodeCommand.STOP))
         .probed(Capability.PAUSE, problem.apply(NodeCommand.PAUSE))
@@ -247,6 +252,13 @@ final class ShellNode implements ExistingNode {
 
   private Optional<Command> onOwnHost(NodeCommand name) {
     return command(name).filter(command -> !command.lease().equals(local));
+  }
+
+  @Override
+  public Tracee tracee() throws IOException {
+    return new Tracee(
+        pid().orElseThrow(() -> new IOException(id + " is down")),
+        file.data().isPresent() ? data() : Path.of("/"));
   }
 
   @Override

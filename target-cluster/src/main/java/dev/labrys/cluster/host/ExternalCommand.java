@@ -7,6 +7,8 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +91,10 @@ public final class ExternalCommand {
 
   public ExternalCommand input(String text) {
     return input(in -> in.write(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  public ExternalCommand input(Path file) {
+    return input(in -> Files.copy(file, in));
   }
 
   ExternalCommand input(Input source) {

@@ -88,6 +88,11 @@ public final class HostLease implements Closeable {
     return folder;
   }
 
+  /// Returns a file that exists exactly as long as the lease is held.
+  public Path liveFile() {
+    return folder.resolve("undo");
+  }
+
   /// Creates the folder and starts the heartbeats, unless that has been done.
   public synchronized void acquire() throws IOException {
     if (!isAcquired) {

@@ -190,6 +190,7 @@ final class PodNode implements ExistingNode, Closeable {
                     api.can("delete", "", pod.name())
                         ? Optional.empty()
                         : Optional.of("this needs the permission 'delete pods'")))
+        .without(Capability.SHIFT_CLOCK, "the processes of pods can't be traced")
         .without(
             Capability.WIPE_FILES, "Kubernetes restarts a node before its files can be changed");
   }

@@ -19,8 +19,8 @@ import java.util.Optional;
 
 /// A disk for one node: an ext4 file system on a loop device of its host. Requires root there.
 ///
-/// It can fill up, freeze and lose unsynced data without affecting the host. Faults fail if the
-/// disk is no longer mounted. The lease of the host thaws and unmounts it if the runner dies.
+/// It can fill up and lose unsynced data without affecting the host. Faults fail if the
+/// disk is no longer mounted. The lease of the host unmounts it if the runner dies.
 final class LoopDisk {
   private static final Script DISK = Script.of(LoopDisk.class, "disk.sh");
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -29,7 +29,7 @@ final class LoopDisk {
   private final Path image;
   private final Path folder;
   private final HostLease.Change mount;
-  private final HostLease.Change freeze;
+
   private boolean isFull;
 
   /// Creates the disk of a node without mounting it. It is mounted in the folder of `home`, under
@@ -39,7 +39,6 @@ final class LoopDisk {
     this.image = home.folder().resolve("%s.%s.labrys-disk".formatted(node, RunTag.next()));
     this.folder = home.folder().resolve(node.name());
     this.mount = new HostLease.Change(NodeHome.NODES, "mount " + image);
-    this.freeze = new HostLease.Change(NodeHome.NODES, "freeze " + image);
   }
 
   /// Returns why a host can't have such disks; empty if a probe has succeeded there.
@@ -55,7 +54,6 @@ final class LoopDisk {
           throw new IOException("unsynced data survived a simulated power loss");
         }
         disk.fill();
-        disk.freeze();
       }
       return Optional.empty();
     } catch (IOException e) {
@@ -90,7 +88,6 @@ final class LoopDisk {
 
   /// Unmounts the file system. Its image remains.
   synchronized void remove() throws IOException {
-    thaw();
     lease.heal(mount, TIMEOUT);
   }
 
@@ -105,17 +102,6 @@ final class LoopDisk {
       run("free");
       isFull = false;
     }
-  }
-
-  /// Blocks all writes and syncs until [#thaw]. A blocked process cannot even be killed.
-  synchronized void freeze() throws IOException {
-    if (!lease.isArmed(freeze)) {
-      lease.injection(freeze, command("freeze"), command("thaw")).output();
-    }
-  }
-
-  synchronized void thaw() throws IOException {
-    lease.heal(freeze, TIMEOUT);
   }
 
   /// Prepares to suspend the given process groups, and to block all further writes from reaching
@@ -138,8 +124,6 @@ final class LoopDisk {
         helper.getOutputStream().close();
         if (hasFired) {
           awaitLine(helper, "fired");
-          // A sync that was blocked would have succeeded if the disk had been thawed earlier.
-          thaw();
         }
       }
     };
@@ -160,8 +144,7 @@ final class LoopDisk {
         "can't cut the power of a disk on %s: %s".formatted(lease.host().name(), cause.strip()));
   }
 
-  /// Blocks all further writes from reaching the disk, and releases processes that are waiting for
-  /// it.
+  /// Blocks all further writes from reaching the disk.
   synchronized void cutPower() throws IOException {
     try (Tripwire cut = preparePowerCut(List.of())) {
       cut.fire();

@@ -164,14 +164,13 @@ public abstract class MachineCluster<N extends MachineNode>
   }
 
   /// Returns the command that starts a node, prepared for faults.
-  ///
-  /// @param toNodePath maps a path on this machine to the path that the node sees
-  protected final Launch prepare(NodeId node, UnaryOperator<Path> toNodePath) throws IOException {
+  protected final Launch prepare(NodeId node) throws IOException {
     Release release = selected.getOrDefault(node, runbook().initial());
     if (started.put(node, release) == release.other()) {
       onReleaseChange.accept(node, release);
     }
-    return machine.prepare(node, program.launch(new Setup(this, node)), toNodePath);
+    machine.prepare(node);
+    return program.launch(new Setup(this, node));
   }
 
   /// Starts a node and waits until it is ready.
@@ -256,10 +255,7 @@ public abstract class MachineCluster<N extends MachineNode>
           node.kill();
         }
       }
-      case KILL -> {
-        machine.release(id);
-        node.kill();
-      }
+      case KILL -> node.kill();
       case CUT_POWER -> {
         capabilities().require(Capability.LOSE_UNSYNCED_WRITES);
         try {
@@ -275,7 +271,6 @@ public abstract class MachineCluster<N extends MachineNode>
       }
       case PAUSE -> {
         capabilities().require(Capability.PAUSE);
-        machine.release(id);
         node.pause();
       }
       case DELETE -> capabilities().require(Capability.DELETE_PODS);
@@ -305,6 +300,11 @@ public abstract class MachineCluster<N extends MachineNode>
   @Override
   public void onDamage(BiConsumer<NodeId, FaultEffect> listener) {
     machine.onDamage(listener);
+  }
+
+  @Override
+  public void onIdleDisk(Consumer<NodeId> listener) {
+    machine.onIdleDisk(listener);
   }
 
   @Override
@@ -393,11 +393,6 @@ public abstract class MachineCluster<N extends MachineNode>
   @Override
   public void onReleaseChange(BiConsumer<NodeId, Release> listener) {
     onReleaseChange = listener;
-  }
-
-  /// Returns the wall clock of `node`. See [Program.ShiftableClock#clockMillis].
-  public OptionalLong clockMillis(NodeId node) {
-    return program.as(Program.ShiftableClock.class).clockMillis(table.ports(node));
   }
 
   @Override

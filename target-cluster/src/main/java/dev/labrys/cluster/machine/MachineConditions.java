@@ -5,7 +5,6 @@ import static dev.labrys.cluster.Capability.LOSE_UNSYNCED_WRITES;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
-import dev.labrys.cluster.Launch;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
@@ -21,30 +20,37 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Applies the faults of clocks, disks and files to real nodes, on whatever host they have.
 ///
-/// Some faults are injected from outside, others by the nodes themselves. A node may be slow to
-/// notice a fault, or may exit because of it; neither is an error.
+/// A node may be slow to notice a fault, or may exit because of it; neither is an error.
 public final class MachineConditions implements Closeable {
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration MAX_STALL = Duration.ofHours(1);
 
   private final Program program;
   private final RunningNodes nodes;
-  private final SelfInjectedFaults selfInjected;
-  private final Optional<AdjustableClocks> clocks;
+  private final Function<NodeId, NodeHome> homes;
+  private final Map<HostLease, TracerProgram> tracerPrograms = new HashMap<>();
+  private final Map<NodeId, Tracer> tracers = new ConcurrentHashMap<>();
+  private final Map<NodeId, NodeConditions> desired = new ConcurrentHashMap<>();
+
+  /// The running nodes that have been asked to stall their own timers.
+  private final Set<NodeId> stalledOnRequest = ConcurrentHashMap.newKeySet();
+
   private final Optional<NodeDisks> disks;
   private final NodeArchive archive;
   private final boolean isBackupEnabled;
@@ -53,6 +59,7 @@ public final class MachineConditions implements Closeable {
   private final List<HostLease> leases;
   private volatile BiConsumer<NodeId, FaultEffect> onDamage = (_, _) -> {};
   private volatile Consumer<NodeId> onRepair = _ -> {};
+  private volatile Consumer<NodeId> onIdleDisk = _ -> {};
 
   /// Prepares fault injection for a new cluster, without the provisions that its hosts do not
   /// support. This takes over the leases of `homes`.
@@ -66,40 +73,63 @@ public final class MachineConditions implements Closeable {
         options.nodes().stream().map(node -> homes.apply(node).lease()).distinct().toList();
     this.program = program;
     this.nodes = nodes;
-    this.selfInjected = new SelfInjectedFaults(program, nodes);
-    this.found = probeCapabilities(program, provisions, leases);
-    this.clocks =
-        found.has(Capability.SHIFT_CLOCK)
-            ? Optional.of(new AdjustableClocks(options.folder()))
-            : Optional.empty();
+    this.homes = homes;
+    this.found =
+        probeCapabilities(provisions, options.nodes().stream().map(homes).toList(), tracerPrograms);
     this.archive = new NodeArchive(program, nodes, homes);
     this.isBackupEnabled = provisions.contains(NodeProvision.BACKUPS);
     this.disks =
         found.has(LOSE_UNSYNCED_WRITES) ? Optional.of(new NodeDisks(homes)) : Optional.empty();
   }
 
+  /// @param tracers receives the tracer of each host, if all hosts can have one
   private static Capabilities probeCapabilities(
-      Program program, Set<NodeProvision> provisions, List<HostLease> hosts) {
-    return capabilities(provision -> {
-      if (!provisions.contains(provision)) {
-        return Optional.of("its nodes were started " + provision.absence());
-      }
-      if (provision == NodeProvision.ADJUSTABLE_CLOCKS
-          && !(program instanceof Program.ShiftableClock)) {
-        return Capabilities.none().unsupportedReason(Capability.SHIFT_CLOCK);
-      }
-      return hosts.stream().flatMap(host -> provision.unavailableReason(host).stream()).findFirst();
-    });
-  }
-
-  /// Returns the capabilities that need no provision, and those of each provision without a
-  /// problem.
-  private static Capabilities capabilities(Function<NodeProvision, Optional<String>> problem) {
+      Set<NodeProvision> provisions, List<NodeHome> homes, Map<HostLease, TracerProgram> tracers) {
     Capabilities all = Capabilities.none().with(Capability.WIPE_FILES);
     for (NodeProvision provision : NodeProvision.values()) {
-      all = all.probed(provision.enables(), problem.apply(provision));
+      Optional<String> problem =
+          !provisions.contains(provision)
+              ? Optional.of("its nodes were started " + provision.absence())
+              : switch (provision) {
+                case TRACERS -> probeTracers(homes, tracers);
+                case OWN_DISKS ->
+                    homes.stream()
+                        .map(NodeHome::lease)
+                        .distinct()
+                        .flatMap(lease -> LoopDisk.unavailableReason(lease).stream())
+                        .findFirst();
+                case BACKUPS -> Optional.empty();
+              };
+      all = all.probed(provision.enables(), problem);
     }
     return all;
+  }
+
+  private static Optional<String> probeTracers(
+      List<NodeHome> homes, Map<HostLease, TracerProgram> tracers) {
+    try {
+      for (NodeHome home : homes) {
+        if (!tracers.containsKey(home.lease())) {
+          tracers.put(home.lease(), TracerProgram.probe(home));
+        }
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      tracers.clear();
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static Capabilities probeAll(List<HostLease> hosts) {
+    return probeCapabilities(
+        EnumSet.allOf(NodeProvision.class),
+        hosts.stream().map(lease -> new NodeHome(lease, lease.folder())).toList(),
+        new HashMap<>());
+  }
+
+  private static Capabilities withOffers(Capabilities found, Program program) {
+    Capabilities all = found.with(program.offers()).with(program.runbook().capabilities());
+    return program instanceof Program.LateTimers ? all.with(Capability.STALL_TIMERS) : all;
   }
 
   /// Probes the capabilities for nodes that run `program` on this machine, assuming all provisions.
@@ -111,16 +141,24 @@ public final class MachineConditions implements Closeable {
 
   /// Probes the capabilities for nodes that run `program` on these hosts, assuming all provisions.
   public static Capabilities probe(Program program, List<HostLease> hosts) {
-    return probeCapabilities(program, EnumSet.allOf(NodeProvision.class), hosts)
-        .with(program.offers())
-        .with(program.runbook().capabilities());
+    return withOffers(probeAll(hosts), program);
   }
 
   /// Probes the capabilities of this machine that do not depend on the program, assuming all
   /// provisions.
   public static Capabilities probe() throws IOException {
     try (HostLease lease = HostLease.local()) {
-      return capabilities(provision -> provision.unavailableReason(lease));
+      return probeAll(List.of(lease));
+    }
+  }
+
+  /// Probes the capabilities that tracing gives on this machine.
+  public static Capabilities probeTracing() throws IOException {
+    try (HostLease lease = HostLease.local()) {
+      return Capabilities.none()
+          .probed(
+              NodeProvision.TRACERS.enables(),
+              probeTracers(List.of(new NodeHome(lease, lease.folder())), new HashMap<>()));
     }
   }
 
@@ -133,7 +171,7 @@ public final class MachineConditions implements Closeable {
 
   /// Returns the capabilities for these nodes.
   public Capabilities capabilities() {
-    return found.with(program.offers()).with(program.runbook().capabilities());
+    return withOffers(found, program);
   }
 
   /// Returns the data folder of a node if it has its own disk.
@@ -141,25 +179,12 @@ public final class MachineConditions implements Closeable {
     return disks.isPresent() ? Optional.of(disks.get().diskFor(node).folder()) : Optional.empty();
   }
 
-  /// Returns the host files and folders that must be visible to a node.
-  public Set<Path> mountPaths(NodeId node) throws IOException {
-    return clocks.isPresent() ? clocks.get().mountPaths(node) : Set.of();
-  }
-
   /// Prepares the start of a node so that faults can be applied.
-  ///
-  /// @param toNodePath maps one of the [mount paths][#mountPaths] to its path as seen by the node
-  Launch prepare(NodeId node, Launch launch, UnaryOperator<Path> toNodePath) throws IOException {
+  void prepare(NodeId node) throws IOException {
     requireDisk(node);
     if (isBackupEnabled) {
       archive.backUp(node);
     }
-    if (clocks.isEmpty()) {
-      return launch;
-    }
-    SortedMap<String, String> environment = new TreeMap<>(launch.environment());
-    environment.putAll(clocks.get().environment(node, toNodePath));
-    return new Launch(launch.command(), environment, launch.ready(), launch.files());
   }
 
   /// Checks that the disk of a node is mounted: without it, the node would have lost its data.
@@ -169,24 +194,31 @@ public final class MachineConditions implements Closeable {
     }
   }
 
-  /// Sets the conditions of a node in any state. Self-injected faults are applied once the node is
-  /// running.
+  /// Sets the conditions of a node in any state. Those of its process are applied once it is running.
   void set(NodeId node, NodeConditions conditions) throws IOException {
-    boolean isExternal = disks.isPresent() && NodeDisks.supports(conditions.disk());
-    selfInjected.setDesired(
-        node, isExternal ? conditions.with(NodeConditions.Disk.HEALTHY) : conditions);
+    NodeConditions before =
+        Objects.requireNonNullElse(desired.put(node, conditions), NodeConditions.DEFAULT);
     if (archive.set(node, conditions.files())) {
       onDamage.accept(node, conditions.files().effect());
     }
-    if (clocks.isPresent()) {
-      clocks.get().set(node, conditions.clock());
-    }
     if (disks.isPresent()) {
-      disks.get().set(node, isExternal ? conditions.disk() : NodeConditions.Disk.HEALTHY);
+      disks.get().setFull(node, conditions.disk() == NodeConditions.Disk.FULL);
     }
-    if (nodes.isRunning(node)) {
-      applyPending(node);
+    applyPending(node);
+    if (Tracer.Request.of(before).affectsDisk()
+        && !Tracer.Request.of(conditions).affectsDisk()
+        && !tracer(node).takeDiskEffect()) {
+      onIdleDisk.accept(node);
     }
+  }
+
+  private Tracer tracer(NodeId node) {
+    return tracers.computeIfAbsent(
+        node,
+        _ ->
+            new Tracer(
+                Objects.requireNonNull(tracerPrograms.get(homes.apply(node).lease())),
+                nodes.node(node)::tracee));
   }
 
   /// Starts a stopped node under its current conditions. If it fails to start with damaged files
@@ -195,6 +227,7 @@ public final class MachineConditions implements Closeable {
   /// @param start starts the node and waits until it is ready
   /// @param kill kills the node if it is running
   void start(NodeId node, Timeline.Work start, Timeline.Work kill) throws IOException {
+    release(node);
     try {
       start.perform();
     } catch (IOException e) {
@@ -210,7 +243,7 @@ public final class MachineConditions implements Closeable {
       start.perform();
     }
     archive.forget(node);
-    selfInjected.onRestarted(node);
+    stalledOnRequest.remove(node);
     applyPending(node);
   }
 
@@ -240,6 +273,10 @@ public final class MachineConditions implements Closeable {
     onRepair = listener;
   }
 
+  void onIdleDisk(Consumer<NodeId> listener) {
+    onIdleDisk = listener;
+  }
+
   public void remark(String text) {
     remarks.add(text);
   }
@@ -256,17 +293,12 @@ public final class MachineConditions implements Closeable {
     if (!nodes.isRunning(node)) {
       return;
     }
+    NodeConditions conditions = desired.getOrDefault(node, NodeConditions.DEFAULT);
     try {
-      selfInjected.apply(node);
-      if (disks.isPresent()) {
-        disks.get().begin(node);
-      }
-      if (clocks.isPresent()) {
-        clocks
-            .get()
-            .check(
-                node,
-                () -> program.as(Program.ShiftableClock.class).clockMillis(nodes.ports(node)));
+      if (!tracerPrograms.isEmpty()) {
+        tracer(node).apply(Tracer.Request.of(conditions));
+      } else {
+        stallOnRequest(node, conditions.timers().areStalled());
       }
     } catch (IOException e) {
       if (!awaitExit(node)) {
@@ -275,11 +307,23 @@ public final class MachineConditions implements Closeable {
     }
   }
 
-  /// Thaws the disk of a node that is about to be terminated or paused, which is impossible while
-  /// the node is blocked on it.
+  private void stallOnRequest(NodeId node, boolean isStalled) throws IOException {
+    if (isStalled != stalledOnRequest.contains(node)) {
+      program
+          .as(Program.LateTimers.class)
+          .stallTimers(nodes.ports(node), isStalled ? MAX_STALL : Duration.ZERO);
+      if (isStalled) {
+        stalledOnRequest.add(node);
+      } else {
+        stalledOnRequest.remove(node);
+      }
+    }
+  }
+
+  /// Stops tracing a node that has exited, or that needs its disk and timers to shut down.
   public void release(NodeId node) throws IOException {
-    if (disks.isPresent()) {
-      disks.get().diskFor(node).thaw();
+    if (tracers.containsKey(node)) {
+      tracer(node).close();
     }
   }
 
@@ -317,10 +361,10 @@ public final class MachineConditions implements Closeable {
   /// Releases all resources, after the nodes have exited.
   @Override
   public void close() throws IOException {
-    List<Closeable> parts = new ArrayList<>();
+    List<Closeable> parts = new ArrayList<>(tracers.values());
     disks.ifPresent(parts::add);
     parts.add(archive);
-    clocks.ifPresent(parts::add);
+
     parts.add(() -> BestEffort.forEachInParallel(leases, HostLease::close));
     BestEffort.forEach(parts, Closeable::close);
   }

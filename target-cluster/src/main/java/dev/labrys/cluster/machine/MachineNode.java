@@ -56,6 +56,11 @@ public interface MachineNode {
     return hostPid();
   }
 
+  /// Returns what a tracer must know of the running node.
+  default Tracee tracee() throws IOException {
+    return new Tracee(hostPid().orElseThrow(() -> new IOException("the node is down")), data());
+  }
+
   /// Runs a command where the node runs, even if the node is down. See [Runbook.Node#run].
   String execute(List<String> command, Duration timeout) throws IOException;
 
@@ -89,4 +94,8 @@ public interface MachineNode {
           "the command " + e.reason() + (e.lastOutput().isEmpty() ? "" : ": " + e.lastOutput()), e);
     }
   }
+
+  /// @param pid its first process, as seen from its [home][NodeHome]
+  /// @param data the folder that a read-only disk protects, as the node sees it
+  record Tracee(long pid, Path data) {}
 }

@@ -1,11 +1,11 @@
 package dev.labrys.cluster.machine;
 
-import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.BestEffort;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -14,18 +14,10 @@ final class NodeDisks implements Closeable {
 
   private final Function<NodeId, NodeHome> homes;
   private final Map<NodeId, LoopDisk> disks = new ConcurrentHashMap<>();
-  private final Map<NodeId, NodeConditions.Disk> desired = new ConcurrentHashMap<>();
+  private final Set<NodeId> full = ConcurrentHashMap.newKeySet();
 
   NodeDisks(Function<NodeId, NodeHome> homes) {
     this.homes = homes;
-  }
-
-  /// Returns whether a loop disk can produce this state. The program has to simulate the others.
-  static boolean supports(NodeConditions.Disk disk) {
-    return switch (disk) {
-      case HEALTHY, FULL, STALLED -> true;
-      case READ_ONLY, FAILING -> false;
-    };
   }
 
   /// Returns the disk of a node, which is created on the first call.
@@ -39,25 +31,21 @@ final class NodeDisks implements Closeable {
     return disk;
   }
 
-  /// Sets the condition of a node's disk. It is frozen only while its node [runs][#begin].
-  void set(NodeId node, NodeConditions.Disk disk) throws IOException {
-    desired.put(node, disk);
-    diskFor(node).thaw();
+  /// Fills the disk of a node, or frees its space.
+  void setFull(NodeId node, boolean isFull) throws IOException {
+    if (isFull) {
+      full.add(node);
+    } else {
+      full.remove(node);
+    }
     applyFill(node);
   }
 
   private void applyFill(NodeId node) throws IOException {
-    if (desired.get(node) == NodeConditions.Disk.FULL) {
+    if (full.contains(node)) {
       diskFor(node).fill();
     } else {
       diskFor(node).freeSpace();
-    }
-  }
-
-  /// Records that a node is running.
-  void begin(NodeId node) throws IOException {
-    if (desired.get(node) == NodeConditions.Disk.STALLED) {
-      diskFor(node).freeze();
     }
   }
 

@@ -14,8 +14,8 @@ import java.util.Optional;
 /// @param kill for a node that outlives the run, the command that kills it. Its files belong to
 ///   another user, and the host must be able to restore them by itself
 public record NodeHome(HostLease lease, Path folder, Optional<List<String>> kill) {
-  /// The subject of the processes and disks of the nodes that Labrys starts. A disk is thawed
-  /// before they are killed, and unmounted afterward.
+  /// The subject of the processes and disks of the nodes that Labrys starts. A disk is unmounted
+  /// after they are killed.
   public static final String NODES = "nodes";
 
   public NodeHome(HostLease lease, Path folder) {

@@ -111,6 +111,11 @@ final class NodeTable<N extends MachineNode> implements RunningNodes {
   }
 
   @Override
+  public MachineNode node(NodeId node) {
+    return get(node).node();
+  }
+
+  @Override
   public NodeState state(NodeId node) {
     try {
       return get(node).node().state();

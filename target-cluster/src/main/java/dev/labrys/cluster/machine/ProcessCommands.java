@@ -63,6 +63,20 @@ public final class ProcessCommands {
     return SCRIPT.command("in_container", id);
   }
 
+  /// Returns the command that tries the [TracerProgram] on its input, in a temporary file in `folder`.
+  static List<String> probeTracer(Path folder) {
+    return SCRIPT.command("probe_tracer", folder);
+  }
+
+  /// Returns the command that stores the [TracerProgram] on its input.
+  static List<String> installTracer(Path file) {
+    return SCRIPT.command("install_tracer", file);
+  }
+
+  static List<String> trace(Path tracer, Path lease, Path data, long pid) {
+    return SCRIPT.command("trace", tracer, lease, data, pid);
+  }
+
   /// Parses a list of process IDs. It ignores 0, which systemd prints for a service that is down.
   public static List<Long> parse(String output) {
     return Pattern.compile("\\s+")

@@ -15,6 +15,8 @@ public interface RunningNodes {
   /// @param port the program's name for the port
   Address address(NodeId node, String port);
 
+  MachineNode node(NodeId node);
+
   /// Returns the state of a node.
   NodeState state(NodeId node);
 

@@ -186,7 +186,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess>
 
   @Override
   protected Readiness launch(NodeId node) throws IOException {
-    Launch launch = prepare(node, path -> path);
+    Launch launch = prepare(node);
     node(node).start(copy(node).withTranslatedFiles(launch));
     return launch.ready();
   }
@@ -262,7 +262,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess>
           crashes.set(node, Optional.empty());
         }
       });
-      parts.add(() -> machine.release(node));
+
       parts.add(node(node)::kill);
       parts.add(node(node)::cleanUp);
     }

@@ -11,7 +11,7 @@ blocks=131072
 
 prerequisites() {
   [ "$(id -u)" -eq 0 ] || fail 'this needs root'
-  for tool in mkfs.ext4 mount mountpoint fsfreeze perl; do
+  for tool in mkfs.ext4 mount mountpoint perl; do
     command -v "$tool" >/dev/null || fail "this needs the program $tool"
   done
 }
@@ -42,16 +42,6 @@ enter() {
   if ! { find_device && cd "$folder" && [ "$(mountpoint -d .)" = "$(cat "/sys/block/$device/dev")" ]; }; then
     fail "the disk ${image##*/} is no longer mounted at $folder"
   fi
-}
-
-freeze() {
-  enter
-  fsfreeze --freeze .
-}
-
-# Does nothing if the disk is not frozen, or not mounted.
-thaw() {
-  (enter && fsfreeze --unfreeze .) 2>/dev/null || true
 }
 
 # Reserves all blocks for the file system itself, so that the node sees no file of ours.
@@ -90,13 +80,6 @@ remount() {
 # Unmounts the disk, and waits until the device is released. The image remains.
 remove() {
   find_device || return 0
-  if ! (enter) 2>/dev/null; then
-    # A disk that was unmounted while frozen keeps its device. Mounting that yields the same instance.
-    folder=$(mktemp -d)
-    trap 'rmdir "$folder"' EXIT
-    mount "/dev/$device" "$folder" || true
-  fi
-  thaw
   ! (enter) 2>/dev/null || umount --lazy "$folder"
   # Newer mount namespaces have a copy of the mount, which removing the mount point detaches.
   rmdir "$folder" && mkdir "$folder"

@@ -78,7 +78,7 @@ check() {
     await 10 are_in Tt $pids || are_in TtD $pids || fail 'SIGSTOP had no effect'
   }
 
-  # Like pause, but does not wait for system calls, which may be blocked on a frozen disk.
+  # Like pause, but does not wait for system calls, which may be waiting for the disk.
   halt() {
     send STOP "$@"
     are_in TtD $pids || sleep 0.05
@@ -133,6 +133,25 @@ check() {
 
 count() {
   echo "$1 $(($# - 1))"
+}
+
+install_tracer() {
+  cat >"$1.$$" && chmod 755 "$1.$$" && mv "$1.$$" "$1"
+}
+
+# probe_tracer FOLDER: skews the clock of a process that, like a node, is not the tracer's child.
+probe_tracer() {
+  [ "$(uname -m)" = x86_64 ] || fail 'this needs x86-64'
+  folder=$(mktemp -d "$1/labrys-probe.XXXXXX") || exit
+  sleep 30 </dev/null >/dev/null 2>&1 &
+  trap 'kill $!; rm -r "$folder"' EXIT
+  install_tracer "$folder/tracer" && echo 1 0 0 0 0 0 0 | "$folder/tracer" "$folder" / $! >/dev/null
+}
+
+# trace TRACER LEASE DATA PID
+trace() {
+  # shellcheck disable=SC2046
+  exec "$1" "$2" "$3" "$4" $(members "$4")
 }
 
 # in_container ID: prints the processes of a container, the oldest first.

@@ -11,7 +11,6 @@ import dev.labrys.cluster.host.Host;
 import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.LocalHost;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -21,8 +20,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -78,13 +75,9 @@ final class LoopDiskTest {
     upper.create();
     ExternalCommand.run("umount", upper.folder().toString());
     long free = Files.getFileStore(below).getUsableSpace();
-    try {
-      assertThatThrownBy(upper::freeze).hasMessageContaining("is no longer mounted");
-      assertThatThrownBy(upper::losePower).hasMessageContaining("is no longer mounted");
-      assertThatThrownBy(upper::fill).hasMessageContaining("is no longer mounted");
-    } finally {
-      upper.thaw();
-    }
+
+    assertThatThrownBy(upper::losePower).hasMessageContaining("is no longer mounted");
+    assertThatThrownBy(upper::fill).hasMessageContaining("is no longer mounted");
 
     assertThat(Files.writeString(below.resolve("alive"), "x")).hasContent("x");
     assertThat(Files.getFileStore(below).getUsableSpace()).isGreaterThan(free / 2);
@@ -167,30 +160,6 @@ final class LoopDiskTest {
     assertThat(disk.folder().resolve("more")).hasSize(5_000);
   }
 
-  @Test
-  void stalledDiskBlocksWriters() throws IOException {
-    CompletableFuture<Path> written;
-    try {
-      disk.freeze();
-      written =
-          CompletableFuture.supplyAsync(() -> {
-            try {
-              return Files.writeString(disk.folder().resolve("late"), "x");
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
-      for (int looks = 0; looks < MAX_LOOKS; looks++) {
-        assertThat(written).isNotDone();
-        Thread.onSpinWait();
-      }
-    } finally {
-      disk.thaw();
-    }
-
-    assertThat(written.orTimeout(60, TimeUnit.SECONDS).join()).hasContent("x");
-  }
-
   private static List<String> attachedImages(Path below) throws IOException {
     return new ExternalCommand(List.of("losetup", "--list", "--output", "BACK-FILE"))
         .output()
@@ -199,11 +168,11 @@ final class LoopDiskTest {
         .toList();
   }
 
-  /// The disk is stalled, its image was deleted, and it was forcibly unmounted.
+  /// Even if its image was deleted.
   @Test
   void diskOfKilledRunnerIsRemoved() throws IOException {
     Path killed = folder.resolve("killed");
-    Process runner = KillableRunner.start(StalledDiskRunner.class, killed.toString());
+    Process runner = KillableRunner.start(MountedDiskRunner.class, killed.toString());
     try {
       assertThatThrownBy(() -> FileTrees.delete(killed)).hasMessageContaining("is mounted");
       try (DirectoryStream<Path> images = Files.newDirectoryStream(killed, "*.labrys-disk")) {
@@ -211,7 +180,7 @@ final class LoopDiskTest {
           Files.delete(image);
         }
       }
-      ExternalCommand.run("umount", "--lazy", killed.resolve("n1").toString());
+
       assertThat(attachedImages(killed)).hasSize(1);
     } finally {
       runner.destroyForcibly().onExit().join();

@@ -53,6 +53,11 @@ final class NodeArchiveTest {
     }
 
     @Override
+    public MachineNode node(NodeId node) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
     public NodeState state(NodeId node) {
       return NodeState.STOPPED;
     }

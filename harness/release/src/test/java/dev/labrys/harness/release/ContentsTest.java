@@ -72,8 +72,9 @@ final class ContentsTest {
 
   @Test
   @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
-  void containsTheStub() {
+  void containsTheNativePrograms() {
     assertThat(home.resolve("libexec/stub")).isExecutable();
+    assertThat(home.resolve("libexec/tracer")).isExecutable();
     assertThat(home.resolve("libexec/vdso.so")).isNotEmptyFile();
   }
 

@@ -152,15 +152,15 @@ public final class DoctorCommand implements Callable<Integer> {
   private void checkFaults() throws IOException {
     Capabilities found = MachineConditions.probe();
     checkFault(
-        "clocks",
+        "tracing",
         found.unsupportedReason(Capability.SHIFT_CLOCK),
-        "the clocks of labrys-raft can be shifted, but not those of other servers",
-        "clock faults are unavailable");
+        "any server can have wrong clocks, late timers, and a slow or failing disk",
+        "the faults of clocks and timers, and slow or failing disks, are unavailable");
     checkFault(
         "disks",
         found.unsupportedReason(Capability.LOSE_UNSYNCED_WRITES),
-        "nodes can lose power, and have full or stalled disks",
-        "power-loss, disk-full and disk-stall are unavailable");
+        "nodes can lose power, and have full disks",
+        "power-loss and disk-full are unavailable");
     checkFault(
         "packets",
         KernelLinks.probe().unsupportedReason(Capability.CUT_LINKS),

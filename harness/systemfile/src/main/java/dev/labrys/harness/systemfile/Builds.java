@@ -2,9 +2,9 @@ package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemMissingException;
+import dev.labrys.cluster.host.BuildCache;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.watch.LogTail;
-import dev.labrys.harness.systemfile.artifacts.BuildCache;
 import dev.labrys.harness.systemfile.artifacts.BuildMode;
 import dev.labrys.harness.systemfile.artifacts.Commands;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;

@@ -1,6 +1,6 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.harness.systemfile.artifacts.BuildCache;
+import dev.labrys.cluster.host.BuildCache;
 import dev.labrys.sdk.ProtocolServer;
 import java.io.IOException;
 import java.net.URI;

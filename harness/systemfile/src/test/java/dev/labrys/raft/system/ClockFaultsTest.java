@@ -9,11 +9,9 @@ import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.FaultPhase;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -51,9 +49,7 @@ final class ClockFaultsTest {
   void start() throws IOException {
     isStarted = false;
     folder = parent.resolve(deployment.name());
-    three =
-        RealCluster.start(
-            deployment, folder, Links.direct(), Set.of(NodeProvision.ADJUSTABLE_CLOCKS));
+    three = RealCluster.start(deployment, folder, Links.direct(), Set.of(NodeProvision.TRACERS));
     isStarted = true;
     nodes = three.members();
   }
@@ -62,9 +58,6 @@ final class ClockFaultsTest {
   void end() throws IOException {
     if (isStarted) {
       three.close();
-      try (Stream<Path> left = Files.list(folder.resolve("run"))) {
-        assertThat(left).noneMatch(file -> file.toString().contains("clock"));
-      }
     }
   }
 
@@ -73,7 +66,7 @@ final class ClockFaultsTest {
     long shown =
         RaftNodes.found(
             "the clock of " + node,
-            () -> three.cluster().clockMillis(node).stream().boxed().findFirst());
+            () -> three.raft().statusField(node, "clock").map(Long::valueOf));
     return shown - System.currentTimeMillis();
   }
 

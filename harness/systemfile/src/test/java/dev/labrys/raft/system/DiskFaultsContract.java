@@ -22,7 +22,7 @@ import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 
-/// Tests the disk faults that both servers and real devices can produce.
+/// Tests the disk faults on a device of the node's own, and on that of the host.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(600)
 // The cluster is started before all tests.
@@ -50,7 +50,10 @@ abstract class DiskFaultsContract {
   void start(@TempDir Path parent) throws IOException {
     isStarted = false;
     folder = parent.resolve(deployment.name());
-    Set<NodeProvision> provisions = hasDisks() ? Set.of(NodeProvision.OWN_DISKS) : Set.of();
+    Set<NodeProvision> provisions =
+        hasDisks()
+            ? Set.of(NodeProvision.OWN_DISKS, NodeProvision.TRACERS)
+            : Set.of(NodeProvision.TRACERS);
     three = RealCluster.start(deployment, folder, Links.direct(), provisions, WITHOUT_PRE_VOTE);
     isStarted = true;
     nodes = three.members();
@@ -107,11 +110,6 @@ abstract class DiskFaultsContract {
     }
     three.raft().write(nodes, 3);
     assertThatAllHave(3);
-  }
-
-  @Test
-  void fullDiskStopsServersWithoutDataLoss() throws IOException {
-    assertThatAllEnd("disk-full:target=all", "No space left on device", hasDisks() ? 10 : 0);
   }
 
   @Test

@@ -20,7 +20,7 @@ final class DiskFaultsTest {
   @Nested
   @ParameterizedClass
   @MethodSource("dev.labrys.raft.system.RealCluster#deployments")
-  final class SimulatedByTheServer extends DiskFaultsContract {
+  final class Traced extends DiskFaultsContract {
     @Override
     boolean hasDisks() {
       return false;
@@ -82,6 +82,11 @@ final class DiskFaultsTest {
     @Override
     boolean hasDisks() {
       return true;
+    }
+
+    @Test
+    void fullDiskStopsServersWithoutDataLoss() throws IOException {
+      assertThatAllEnd("disk-full:target=all", "No space left on device", 10);
     }
 
     @Test

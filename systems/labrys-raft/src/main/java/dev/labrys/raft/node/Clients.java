@@ -10,12 +10,11 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /// Serves the line protocol, with the additional requests that the README lists.
-record Clients(NodeOptions options, Host host, Disk disk, NodeLog log) {
+record Clients(NodeOptions options, Host host, NodeLog log) {
   /// Answers the requests of a connection, one at a time.
   void serve(Socket socket) throws IOException {
     BufferedReader in =
@@ -70,14 +69,10 @@ record Clients(NodeOptions options, Host host, Disk disk, NodeLog log) {
   }
 
   private String inject(String line, String[] words) {
-    switch (words[0]) {
-      case "stall-timers" -> host.stallTimer(Long.parseLong(words[1]));
-      case "drift-timers" -> host.driftTimer(Long.parseLong(words[1]));
-      case "disk" ->
-          disk.setFault(
-              Disk.Fault.valueOf(words[1].toUpperCase(Locale.ROOT)), Long.parseLong(words[2]));
-      default -> throw new IllegalArgumentException("unknown request");
+    if (!words[0].equals("stall-timers")) {
+      throw new IllegalArgumentException("unknown request");
     }
+    host.stallTimer(Long.parseLong(words[1]));
     log.event("asked", "for", line);
     return "ok";
   }

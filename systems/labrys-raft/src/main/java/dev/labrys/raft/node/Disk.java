@@ -4,7 +4,6 @@ import dev.labrys.raft.RaftOptions.Fsync;
 import dev.labrys.sdk.node.Output;
 import java.io.File;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,10 +13,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The data folder of a node, with injected faults. Only [#setFault] is thread-safe.
+/// The data folder of a node.
 ///
 /// A power loss must keep a prefix of the writes ([Output.Write]). The only unsynced writes are
 /// therefore appends to a single file, which are synced before any other file changes.
@@ -25,25 +23,23 @@ final class Disk {
   private static final String IDENTITY = "identity";
 
   private final Path folder;
-  private final Fsync fsync;
+  private final Sync sync;
   private final FileChannel lock;
-  private volatile Fault fault = Fault.HEALTHY;
-  private long syncDelayNanos;
+
   private @Nullable Path unsynced;
 
-  enum Fault {
-    HEALTHY,
-    /// Syncs do not return.
-    STALLED,
-    FULL,
-    READ_ONLY,
-    /// Syncs fail.
-    FAILING
+  /// Makes a file or a folder durable.
+  interface Sync {
+    void force(Path path) throws IOException;
   }
 
   Disk(Path folder, Fsync fsync) throws IOException {
+    this(folder, fsync == Fsync.ALWAYS ? Disk::force : _ -> {});
+  }
+
+  Disk(Path folder, Sync sync) throws IOException {
     this.folder = folder.toAbsolutePath();
-    this.fsync = fsync;
+    this.sync = sync;
     create(this.folder);
     lock =
         FileChannel.open(
@@ -55,7 +51,7 @@ final class Disk {
     if (parent != null && !Files.exists(path)) {
       create(parent);
       Files.createDirectories(path);
-      force(parent);
+      sync.force(parent);
     }
   }
 
@@ -85,9 +81,9 @@ final class Disk {
     for (String name : initial.keySet()) {
       files.put(name, Files.readAllBytes(folder.resolve(name)));
       // The node will rely on whatever a killed process has written but not synced.
-      force(folder.resolve(name));
+      sync.force(folder.resolve(name));
     }
-    force(folder);
+    sync.force(folder);
     return files;
   }
 
@@ -97,7 +93,7 @@ final class Disk {
     if (!file.equals(unsynced)) {
       sync();
     }
-    write(file, data, StandardOpenOption.APPEND);
+    Files.write(file, data, StandardOpenOption.APPEND);
     unsynced = file;
   }
 
@@ -105,60 +101,29 @@ final class Disk {
   void replace(String name, byte[] data) throws IOException {
     sync();
     Path temporary = folder.resolve(name + ".tmp");
-    write(temporary, data);
-    force(temporary);
+    Files.write(temporary, data);
+    sync.force(temporary);
     Files.move(temporary, folder.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-    force(folder);
+    sync.force(folder);
   }
 
   /// Makes all earlier writes durable.
   void sync() throws IOException {
     if (unsynced != null) {
-      force(unsynced);
+      sync.force(unsynced);
       unsynced = null;
     }
   }
 
-  /// Replaces the current fault, which also affects a sync in progress.
-  synchronized void setFault(Fault next, long nextSyncDelayNanos) {
-    fault = next;
-    syncDelayNanos = nextSyncDelayNanos;
-    notifyAll();
-  }
-
-  private void write(Path file, byte[] data, StandardOpenOption... options) throws IOException {
-    switch (fault) {
-      case FULL -> throw new IOException("No space left on device (injected fault)");
-      case READ_ONLY -> throw new IOException("Read-only file system (injected fault)");
-      case HEALTHY, STALLED, FAILING -> Files.write(file, data, options);
-    }
-  }
-
-  private void force(Path path) throws IOException {
+  private static void force(Path path) throws IOException {
     boolean isFolder = Files.isDirectory(path);
     // Windows cannot open folders, and does not need them to be synced.
-    if (fsync == Fsync.ALWAYS && (!isFolder || File.separatorChar == '/')) {
-      injectSyncFault();
+    if (!isFolder || File.separatorChar == '/') {
+
       try (FileChannel channel =
           FileChannel.open(path, isFolder ? StandardOpenOption.READ : StandardOpenOption.WRITE)) {
         channel.force(isFolder);
       }
-    }
-  }
-
-  private synchronized void injectSyncFault() throws IOException {
-    long start = System.nanoTime();
-    try {
-      while (fault == Fault.STALLED || System.nanoTime() - start < syncDelayNanos) {
-        long remaining = syncDelayNanos - (System.nanoTime() - start);
-        TimeUnit.NANOSECONDS.timedWait(this, fault == Fault.STALLED ? Long.MAX_VALUE : remaining);
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException();
-    }
-    if (fault == Fault.FAILING) {
-      throw new IOException("Input/output error (injected fault)");
     }
   }
 }

@@ -43,11 +43,11 @@ final class Host {
   private final Map<Long, CompletableFuture<Output.Reply>> requests = new ConcurrentHashMap<>();
   private final AtomicLong lastRequest = new AtomicLong();
   private final List<Runnable> heldBack = new ArrayList<>();
-  private final TimerClock clock = new TimerClock(System.nanoTime());
+
   private ReplicaState state = ReplicaState.INITIAL;
   private boolean isStarted;
 
-  /// The deadline of the node's only timer, on [#clock].
+  /// The deadline of the node's only timer.
   private long deadline = Long.MAX_VALUE;
 
   private long stallEnd = Long.MIN_VALUE;
@@ -107,7 +107,7 @@ final class Host {
       events.flush();
       heldBack.forEach(Runnable::run);
       heldBack.clear();
-      long due = Math.max(clock.toSystemNanos(deadline), stallEnd);
+      long due = Math.max(deadline, stallEnd);
       Runnable first =
           due == Long.MAX_VALUE
               ? tasks.take()
@@ -150,13 +150,9 @@ final class Host {
     tasks.add(() -> stallEnd = System.nanoTime() + nanos);
   }
 
-  void driftTimer(long millionths) {
-    tasks.add(() -> clock.drift(System.nanoTime(), millionths));
-  }
-
   private void fireTimerIfDue(long now) {
-    if (now >= stallEnd && clock.at(now) >= deadline) {
-      long lateNanos = now - clock.toSystemNanos(deadline);
+    if (now >= stallEnd && now >= deadline) {
+      long lateNanos = now - deadline;
       if (lateNanos >= LATE_TIMER_NANOS) {
         log.event("late-timer", "late-micros", TimeUnit.NANOSECONDS.toMicros(lateNanos));
       }
@@ -166,7 +162,7 @@ final class Host {
   }
 
   private void step(Input input) {
-    long now = clock.at(System.nanoTime());
+    long now = System.nanoTime();
     node.step(now, input, output -> perform(output, now));
     events.endStep();
   }
@@ -250,7 +246,7 @@ final class Host {
         + (state.term() + " " + state.commitIndex() + " applied=" + state.applied())
         + (" last=" + entries.lastIndex() + " last-term=" + entries.lastSegment().term())
         + (" snapshot=" + entries.snapshotIndex())
-        + (" clock=" + System.currentTimeMillis() + " timer=" + clock.at(System.nanoTime()))
+        + (" clock=" + System.currentTimeMillis())
         + (" voters=" + (voters.isEmpty() ? "-" : String.join(",", voters)));
   }
 }

@@ -41,7 +41,7 @@ public final class NodeMain {
     Runtime.getRuntime().addShutdownHook(new Thread(log::stop));
     peers.connect();
     peerPort.start(socket -> peers.serve(socket, host::receive));
-    clientPort.start(new Clients(options, host, disk, log)::serve);
+    clientPort.start(new Clients(options, host, log)::serve);
     NodeLog.ready(
         "node", "n" + options.node(),
         "pid", ProcessHandle.current().pid(),

@@ -5,7 +5,6 @@ import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.Launch;
-import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
@@ -32,7 +31,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SortedSet;
@@ -55,11 +53,7 @@ public record RaftProgram(
     String keyPrefix,
     boolean writesEvents,
     Runbook runbook)
-    implements Program,
-        Program.Admin,
-        Program.DataFiles,
-        Program.SelfInjection,
-        Program.ShiftableClock {
+    implements Program, Program.Admin, Program.DataFiles, Program.LateTimers {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -178,33 +172,12 @@ public record RaftProgram(
   @Override
   public Set<Capability> offers() {
     return Set.of(
-        Capability.STALL_TIMERS,
-        Capability.DRIFT_TIMERS,
-        Capability.TRANSFER_LEADERSHIP,
-        Capability.CHANGE_MEMBERS,
-        Capability.DAMAGE_FILES,
-        Capability.FILL_DISK,
-        Capability.STALL_DISK,
-        Capability.PROTECT_DISK,
-        Capability.FAIL_SYNCS,
-        Capability.DELAY_SYNCS);
+        Capability.TRANSFER_LEADERSHIP, Capability.CHANGE_MEMBERS, Capability.DAMAGE_FILES);
   }
 
   @Override
   public void stallTimers(Function<String, Address> ports, Duration length) throws IOException {
     send(ports, "stall-timers " + length.toNanos(), TIMEOUT);
-  }
-
-  @Override
-  public void driftTimers(Function<String, Address> ports, long millionths) throws IOException {
-    send(ports, "drift-timers " + millionths, TIMEOUT);
-  }
-
-  @Override
-  public void setDiskFault(
-      Function<String, Address> ports, NodeConditions.Disk disk, Duration syncDelay)
-      throws IOException {
-    send(ports, "disk " + disk.name() + " " + syncDelay.toNanos(), TIMEOUT);
   }
 
   /// Sends one request to a node, and returns the text after `ok` in the reply.
@@ -238,15 +211,6 @@ public record RaftProgram(
   @Override
   public void transfer(List<Runbook.Node> nodes, NodeId target) throws IOException {
     send(leaderAmong(nodes)::address, "transfer " + target, TIMEOUT);
-  }
-
-  @Override
-  public OptionalLong clockMillis(Function<String, Address> ports) {
-    return requestStatus(ports, STATUS_TIMEOUT)
-        .map(reply -> LineStatus.fields(reply).get("clock"))
-        .stream()
-        .mapToLong(Long::parseLong)
-        .findFirst();
   }
 
   @Override

@@ -3,7 +3,6 @@ package dev.labrys.raft.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.raft.RaftOptions.Fsync;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,8 +19,17 @@ final class DiskTest {
 
   @TempDir private Path folder;
 
-  private Disk open(Fsync fsync) throws IOException {
-    Disk disk = new Disk(folder, fsync);
+  private boolean isFailing;
+
+  private Disk open() throws IOException {
+    Disk disk =
+        new Disk(
+            folder,
+            _ -> {
+              if (isFailing) {
+                throw new IOException(SYNC_FAILED);
+              }
+            });
     disk.open("n1", Map.of("log", bytes(""), "vote", bytes("old")));
     return disk;
   }
@@ -32,22 +40,22 @@ final class DiskTest {
 
   @Test
   void replacesFileOnlyAfterSyncingTheNewContent() throws IOException {
-    Disk disk = open(Fsync.ALWAYS);
-    disk.setFault(Disk.Fault.FAILING, 0);
+    Disk disk = open();
+    isFailing = true;
 
     assertThatThrownBy(() -> disk.replace("vote", bytes("unsynced")))
         .hasMessageContaining(SYNC_FAILED);
     assertThat(folder.resolve("vote")).hasContent("old");
 
-    disk.setFault(Disk.Fault.HEALTHY, 0);
+    isFailing = false;
     disk.replace("vote", bytes("new"));
     assertThat(folder.resolve("vote")).hasContent("new");
   }
 
   @Test
   void appendsShareOneSync() throws IOException {
-    Disk disk = open(Fsync.ALWAYS);
-    disk.setFault(Disk.Fault.FAILING, 0);
+    Disk disk = open();
+    isFailing = true;
 
     disk.sync();
     disk.append("log", bytes("a"));
@@ -59,9 +67,9 @@ final class DiskTest {
 
   @Test
   void syncsAppendsBeforeAnotherFileChanges() throws IOException {
-    Disk disk = open(Fsync.ALWAYS);
+    Disk disk = open();
     disk.append("log", bytes("a"));
-    disk.setFault(Disk.Fault.FAILING, 0);
+    isFailing = true;
 
     assertThatThrownBy(() -> disk.append("vote", bytes("!"))).hasMessageContaining(SYNC_FAILED);
     assertThatThrownBy(() -> disk.replace("vote", bytes("new"))).hasMessageContaining(SYNC_FAILED);
@@ -71,22 +79,10 @@ final class DiskTest {
   }
 
   @Test
-  void neverSyncsIfFsyncIsOff() throws IOException {
-    Disk disk = open(Fsync.NEVER);
-    disk.setFault(Disk.Fault.FAILING, 0);
-
-    disk.append("log", bytes("a"));
-    disk.replace("vote", bytes("new"));
-    disk.sync();
-
-    assertThat(folder.resolve("vote")).hasContent("new");
-  }
-
-  @Test
   void rejectsFolderThatHasLostAFile() throws IOException {
     Files.writeString(folder.resolve("identity"), "n1");
     Files.writeString(folder.resolve("log"), "");
 
-    assertThatThrownBy(() -> open(Fsync.ALWAYS)).isInstanceOf(NoSuchFileException.class);
+    assertThatThrownBy(this::open).isInstanceOf(NoSuchFileException.class);
   }
 }

@@ -127,18 +127,4 @@ final class NodeTest {
       Await.until("the log message", () -> nodes.logged().contains("late-timer"));
     }
   }
-
-  @Test
-  void acknowledgesNothingAfterDiskFailureAndLogsCause() throws IOException {
-    try (TestNodes nodes = new TestNodes(folder, 1)) {
-      nodes.startAll().put("x", 5);
-
-      nodes.send(1, "disk full 0");
-      assertThatThrownBy(() -> nodes.send(1, "put x 1")).isInstanceOf(IOException.class);
-
-      assertThat(nodes.exitCode(1)).isEqualTo(69);
-      assertThat(nodes.logged()).contains("storage-failed", "No space left");
-      assertThat(nodes.startAll().read(1, "x")).isEqualTo("5");
-    }
-  }
 }

@@ -202,6 +202,10 @@ public final class FaultCoverage {
         && areDataDirectoriesEmpty) {
       return Effect.NO_DATA;
     }
+    if (fault.has(FaultEffect.FAILS_WRITES, FaultEffect.DELAYS_WRITES)
+        && nodes.stream().allMatch(node -> wasIdle(node, fault))) {
+      return Effect.NONE;
+    }
     if (fault.has(FaultEffect.MAY_RESTART_PROCESS)) {
       return verifiedIf(nodes.stream().anyMatch(node -> events.hasFired(fault, node)));
     }
@@ -225,6 +229,14 @@ public final class FaultCoverage {
             kill.entry().node().equals(node)
                 && stop.startNanos() <= kill.nanos()
                 && kill.nanos() <= stop.activeNanos());
+  }
+
+  private boolean wasIdle(String node, RecordedFault fault) {
+    return events.all(Entry.DiskWasIdle.class).stream()
+        .anyMatch(idle ->
+            idle.entry().node().equals(node)
+                && fault.healingNanos() <= idle.nanos()
+                && idle.nanos() <= fault.healedNanos());
   }
 
   private Effect effectOnLinks(RecordedFault fault) {

@@ -2,7 +2,7 @@ package dev.labrys.harness.systemfile.access;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.SystemMissingException;
-import dev.labrys.harness.systemfile.artifacts.BuildCache;
+import dev.labrys.cluster.host.BuildCache;
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.history.record.node.LimitException;
 import dev.labrys.history.record.node.Observer;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import dev.labrys.cluster.ClientFactory;
 import dev.labrys.cluster.NodeFault;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.host.BuildCache;
 import dev.labrys.workload.Workload;
 import java.io.ByteArrayOutputStream;
 import java.io.File;

@@ -1,8 +1,5 @@
-package dev.labrys.harness.systemfile.artifacts;
+package dev.labrys.cluster.host;
 
-import dev.labrys.cluster.host.FileTrees;
-import dev.labrys.cluster.host.TemporaryFolders;
-import dev.labrys.cluster.host.UserCache;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;

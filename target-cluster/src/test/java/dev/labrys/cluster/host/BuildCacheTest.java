@@ -1,4 +1,4 @@
-package dev.labrys.harness.systemfile.artifacts;
+package dev.labrys.cluster.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -6,16 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/// A [KillableRunner] with a stalled disk.
-final class StalledDiskRunner {
+/// A [KillableRunner] with a mounted disk.
+final class MountedDiskRunner {
 
-  private StalledDiskRunner() {}
+  private MountedDiskRunner() {}
 
   public static void main(String... arguments) throws IOException {
     Path folder = Files.createDirectories(Path.of(arguments[0]));
     LoopDisk disk = new LoopDisk(new NodeHome(HostLease.local(), folder), NodeId.numbered(1));
     disk.create();
-    disk.freeze();
     KillableRunner.awaitKill();
   }
 }
