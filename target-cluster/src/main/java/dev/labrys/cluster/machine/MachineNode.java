@@ -95,6 +95,8 @@ public interface MachineNode {
     }
   }
 
+  /// A running node, as a tracer sees it.
+  ///
   /// @param pid its first process, as seen from its [home][NodeHome]
   /// @param data the folder that a read-only disk protects, as the node sees it
   record Tracee(long pid, Path data) {}

@@ -143,7 +143,7 @@ install_tracer() {
 probe_tracer() {
   [ "$(uname -m)" = x86_64 ] || fail 'this needs x86-64'
   folder=$(mktemp -d "$1/labrys-probe.XXXXXX") || exit
-  sleep 30 </dev/null >/dev/null 2>&1 &
+  sleep 30 >/dev/null 2>&1 &
   trap 'kill $!; rm -r "$folder"' EXIT
   install_tracer "$folder/tracer" && echo 1 0 0 0 0 0 0 | "$folder/tracer" "$folder" / $! >/dev/null
 }
