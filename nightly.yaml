@@ -9,25 +9,20 @@ systems:
   - {system: etcd, workloads: [mixed, register, list-append, revision, watch]}
   # Pauses are left out, because they often end leases early: see docs/findings/etcd/early-expiry.md.
   - {system: etcd, workloads: [lease], faults: [partition, latency, kill]}
+  - {system: etcd, workloads: [register], faults: [gray-failures], set: {pre-vote: true}}
   - system: nats
     # Otherwise NATS is known to lose messages: see docs/findings.
     set: {sync-interval: always, damaged-files: false}
     workloads: [mixed, register, list-append, stream, work-queue]
-    # An election takes up to 9 s, so a run has time for one fault, which must depose the leader.
-    faults:
-      - isolate:target=leader,direction=both,interval=2s,duration=12s
-      - latency
-      - pause:target=leader,interval=2s,duration=12s
-      - kill:target=leader,interval=2s,duration=12s
-      - hunt
 faults:
   - partition
   - latency
   - pause
   - kill
-  # The sleep stall: the leader's timers are 1.4 s late, or its process is frozen. etcd supports
-  # only the latter.
-  - "stall-timers:target=leader,duration=1400ms,pause:target=leader,duration=2elections"
+  # The sleep stall.
+  - stall-timers:target=leader,duration=1400ms
+  - clock
+  - disk-slow,disk-stall,disk-error
   - hunt
 nodes: [3]
 known:

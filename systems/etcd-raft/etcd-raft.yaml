@@ -83,10 +83,10 @@ vary:
   conf-change: [single, auto, joint, auto-leave]
   extra-calls: ["true", "false"]
 tolerates:
-  - clock-skew
   - idle-periods
   - new-nodes
   - partial-partitions: {pre-vote: "true", check-quorum: "true"}
+  - stalled-disks: {writes: blocking}
   - membership-changes: {pre-vote: "true"}
   - membership-changes: {check-quorum: "true"}
 verify:

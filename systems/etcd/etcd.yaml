@@ -121,7 +121,11 @@ vary:
   # Some runs keep the default, because retries have fixed intervals that exceed a shorter timeout.
   election-timeout: [300, 300, 300, 1000]
 vary-together: [heartbeat-interval, election-timeout]
-tolerates: [membership-changes, downgrades]
+tolerates:
+  - membership-changes
+  - downgrades
+  - partial-partitions: {pre-vote: "true"}
+  - stalled-disks
 verify:
   - expect: valid
   - set: {reads: local}

@@ -86,7 +86,6 @@ tolerates:
   - idle-periods
   - membership-changes
   - new-nodes
-  - clock-skew
   # Another version may ignore the setting, as 1.6 does.
   - partial-partitions: {pre-vote: "true", library: [1.7.0, 1.7.1, 1.7.2, 1.7.3]}
 # The library's transports deliver a call at most once.

@@ -24,8 +24,6 @@ vary:
   # A busy loop ends the run, so most runs ignore it to find other bugs.
   busy-loops: [ignore, ignore, ignore, report]
   snapshot-entries: [3, 10, 1000]
-# Reads go through the log, so no lease can matter.
-tolerates: [clock-skew]
 # The labs' network drops, delays and reorders messages, but never duplicates them. Their persister
 # is always durable.
 does-not-tolerate:

@@ -33,6 +33,9 @@ settings:
     values: [always, never]
     description: whether writes are synced; never is unsafe and may lose writes on power loss
   mutant: {type: word, description: the name of a planted bug}
+  timer-clock:
+    values: [monotonic, wall]
+    description: "what the timers of real nodes follow; wall is a planted bug"
   report-events: {default: true, description: whether real nodes report events for Raft's invariants}
 # Hunts draw again if the values conflict.
 vary:
@@ -52,12 +55,15 @@ vary:
   election-max: [500ms]
 vary-in-simulation: {heartbeat: [40ms], election-min: [100ms], election-max: [200ms]}
 vary-together: [heartbeat, election-min, election-max]
+# A lease assumes that the clocks run at about the same speed.
+does-not-tolerate:
+  - clock: {reads: lease}
 tolerates:
   - new-nodes
   - partial-partitions: {pre-vote: true, check-quorum: true}
+  - stalled-disks: {check-quorum: true}
   - membership-changes: {pre-vote: true}
   - membership-changes: {check-quorum: true}
-  - clock-skew: {reads: [index, log, local]}
   - idle-periods: {no-op: true}
   - corrupt-files: {deploy: [processes, containers, running]}
 verify:

@@ -55,6 +55,8 @@ settings:
   relaxed-reads: "false"
   leader-restore: "true"
   early-broadcast: "false"
+  # quorum_loss_probe_interval; 0 leaves it off, as the library does.
+  quorum-probe-ms: 0
   channel-size: 1024
   # A planted bug in the adapter: it reports appended entries as flushed without a sync.
   skip-sync: "false"
@@ -77,8 +79,14 @@ vary:
   relaxed-reads: ["true", "false", "false"]
   leader-restore: ["true", "true", "false"]
   early-broadcast: ["true", "false"]
+  quorum-probe-ms: [0, 700]
   channel-size: [1, 1024, 1024]
-tolerates: [idle-periods, membership-changes, new-nodes, clock-skew]
+tolerates:
+  - idle-periods
+  - membership-changes
+  - new-nodes
+  - stalled-disks
+  - partial-partitions: {pre-vote: "true", quorum-probe-ms: 700, library: 0.10.2}
 verify:
   - expect: valid
   - set: {skip-sync: true}

@@ -94,9 +94,9 @@ vary:
   extra-calls: ["true", "false"]
   removed-leader-ms: [0, 500]
 tolerates:
-  - clock-skew
   - idle-periods: {skip-bcast-commit: "false"}
   - partial-partitions: {pre-vote: "true", check-quorum: "true"}
+  - stalled-disks: {async-writes: "false"}
   - new-nodes
   - membership-changes: {pre-vote: "true"}
   - membership-changes: {check-quorum: "true"}

@@ -22,7 +22,6 @@ vary:
   snapshot-entries: [3, 10, 1000]
 vary-in-simulation:
   file-system: [ext4]
-tolerates: [clock-skew]
 does-not-tolerate:
   - duplicates
   - disk

@@ -41,6 +41,8 @@ pub fn config(context: &Context) -> Config {
     let channel_size = Some(context.setting("channel-size"));
     Config {
         enable_pre_vote: Some(context.setting("pre-vote")),
+        quorum_loss_probe_interval: Some(context.setting("quorum-probe-ms"))
+            .filter(|&millis: &u64| millis > 0),
         enable_relaxed_read: Some(context.setting("relaxed-reads")),
         enable_leader_restore: Some(context.setting("leader-restore")),
         broadcast_submitted_on_append: Some(context.setting("early-broadcast")),

@@ -199,9 +199,12 @@ public final class Fault {
     return has(FaultEffect.FAILS_WRITES) && hazards().contains(Hazard.KILL);
   }
 
-  /// Returns whether the target of this fault deliberately leaves the leader with a majority.
+  /// Returns whether this fault is not meant to depose the leader: it targets followers or single
+  /// links, or lets the heartbeats out.
   public boolean sparesLeader() {
-    return find(FaultOption.TARGET).equals(Optional.of(Target.Role.MINORITY_WITHOUT_LEADER));
+    return !links().isEmpty()
+        || find(FaultOption.DIRECTION).equals(Optional.of(Direction.INBOUND))
+        || find(FaultOption.TARGET).equals(Optional.of(Target.Role.MINORITY_WITHOUT_LEADER));
   }
 
   public boolean changesMembers() {
@@ -224,7 +227,8 @@ public final class Fault {
   /// Returns whether injecting this fault requires a leader.
   public boolean needsLeader() {
     return has(FaultEffect.TRANSFERS_LEADERSHIP)
-        || find(TARGET).filter(TargetResolver::needsLeader).isPresent();
+        || find(TARGET).filter(TargetResolver::needsLeader).isPresent()
+        || links().stream().anyMatch(Link::hasPlaceholder);
   }
 
   /// Returns the nodes that this fault names. Once its target is resolved, these are all the nodes
@@ -233,6 +237,7 @@ public final class Fault {
     SortedSet<NodeId> nodes = new TreeSet<>();
     find(TARGET).ifPresent(target -> nodes.addAll(target.named()));
     links().forEach(link -> nodes.addAll(List.of(link.from(), link.to())));
+    nodes.removeIf(Link::isPlaceholder);
     return nodes;
   }
 

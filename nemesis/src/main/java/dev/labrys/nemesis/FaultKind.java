@@ -32,7 +32,6 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
 import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.CrashTrigger;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.LinkState;
@@ -47,11 +46,9 @@ import dev.labrys.cluster.Tactic;
 import dev.labrys.cluster.WallClock;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.history.record.FaultEffect;
-import dev.labrys.history.record.NodeState;
 import dev.labrys.nemesis.DesiredState.ProcessState;
 import dev.labrys.nemesis.Fault.Direction;
 import dev.labrys.nemesis.Fault.Phrases;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -99,6 +96,15 @@ public enum FaultKind {
           .effects(FaultEffect.CUTS_LINKS, FaultEffect.MAY_DEPOSE_LEADER)
           .state((fault, state) -> state.link(fault, LinkState.Blocked.HELD))
           .phrases(FaultPhrases::partition)),
+  FLAP(
+      define("Cuts individual links for the first half of each period")
+          .option(LINKS)
+          .option(PERIOD, ofSeconds(4))
+          .needs(Capability.CUT_LINKS)
+          .needsIf(
+              fault -> !fault.links().stream().allMatch(Link::isMutual), Capability.CUT_ONE_WAY)
+          .state((fault, state) -> state.link(fault, LinkState.Blocked.HELD))
+          .phrases(FaultPhrases::flapping)),
   CUT_CLIENTS(
       define("Cuts the target off from its clients, but not from other nodes")
           .targets(LEADER, ONE, MAJORITY)
@@ -271,7 +277,7 @@ public enum FaultKind {
           .phrases("the disk of %s is full", "the disk of %s has space again")),
   DISK_STALL(
       disk("Makes the target's disk syncs hang", Capability.STALL_DISK)
-          .effects(FaultEffect.FAILS_WRITES)
+          .effects(FaultEffect.FAILS_WRITES, FaultEffect.STALLS_WRITES)
           .conditions(_ -> DEFAULT.with(Disk.STALLED))
           .phrases("disk syncs on %s hang", "disk syncs on %s resume")),
   DISK_READ_ONLY(
@@ -322,14 +328,13 @@ public enum FaultKind {
           .needs(Capability.TRANSFER_LEADERSHIP)
           .effects(FaultEffect.TRANSFERS_LEADERSHIP)
           .resolvedBy(TargetResolver::follower)
-          .request((cluster, targets) ->
-              cluster.as(Cluster.Leadership.class).transfer(targets.iterator().next()))
+          .request(AdminRequests::transfer)
           .phrases("the leader is asked to transfer leadership to %s", "")),
   SNAPSHOT(
       define("Makes the target take a snapshot and compact its log")
           .targets(LEADER, ONE, ALL)
           .needs(Capability.TAKE_SNAPSHOTS)
-          .request(FaultKind::takeSnapshots)
+          .request(AdminRequests::takeSnapshots)
           .phrases("%s is asked to take a snapshot", "")),
   REMOVE(
       define("Removes the target from the membership; it keeps running, and rejoins when healed")
@@ -366,7 +371,7 @@ public enum FaultKind {
       define("Asks the target to start an election")
           .targets(ONE)
           .needs(Capability.START_ELECTIONS)
-          .request(FaultKind::campaign)
+          .request(AdminRequests::campaign)
           .phrases("%s is asked to start an election", "")),
   COMMAND(
       define("Runs a command of the system file on one of the targets, and undoes it when healed")
@@ -526,6 +531,7 @@ public enum FaultKind {
         .group("clock")
         .targets(ONE, LEADER, MINORITY)
         .needs(Capability.SHIFT_CLOCK)
+        .effects(FaultEffect.SHIFTS_CLOCK)
         .hazard(Hazard.CLOCK);
   }
 
@@ -568,30 +574,6 @@ public enum FaultKind {
 
   private static boolean truncates(Fault fault) {
     return fault.get(DAMAGE_TYPE) == NodeFiles.DamageType.TRUNCATE;
-  }
-
-  private static void campaign(Cluster cluster, Set<NodeId> targets) throws IOException {
-    for (NodeId node : targets) {
-      cluster.as(Cluster.Stepping.class).campaign(node);
-    }
-  }
-
-  /// Asks each target to take a snapshot, and fails only if none does.
-  private static void takeSnapshots(Cluster cluster, Set<NodeId> targets) throws IOException {
-    if (targets.stream().allMatch(node -> cluster.state(node) == NodeState.STOPPED)) {
-      throw new IOException("the target is down");
-    }
-    List<IOException> refusals = new ArrayList<>();
-    for (NodeId node : targets) {
-      try {
-        cluster.as(Cluster.Snapshots.class).takeSnapshot(node);
-      } catch (IOException e) {
-        refusals.add(e);
-      }
-    }
-    if (refusals.size() == targets.size()) {
-      throw refusals.getFirst();
-    }
   }
 
   /// Returns the kind under which the record lists this one: a split is the links that it cuts.

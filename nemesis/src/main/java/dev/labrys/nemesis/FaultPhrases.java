@@ -33,6 +33,11 @@ final class FaultPhrases {
     return new Phrases(("the network is cut " + links(fault)).strip(), "the partition is healed");
   }
 
+  static Phrases flapping(Fault fault) {
+    return new Phrases(
+        "the links %s begin to flap".formatted(links(fault)), "the links stop flapping");
+  }
+
   static Phrases latency(Fault fault) {
     String subject = messages(fault) + " are";
     return new Phrases(

@@ -1,7 +1,6 @@
 package dev.labrys.nemesis;
 
 import dev.labrys.cluster.Capabilities;
-import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Seed;
 import java.util.ArrayList;
@@ -10,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -49,8 +47,8 @@ public record Feasible(List<RandomFaults> faults, List<Unsupported> unsupported)
   }
 
   /// Returns these faults without those that `system` does not tolerate.
-  public Feasible toleratedBy(String system, Set<Hazard> notTolerated) {
-    return filter(fault -> fault.avoids(notTolerated), _ -> system + " does not tolerate it");
+  public Feasible toleratedBy(String system, Predicate<Fault> isTolerated) {
+    return filter(isTolerated, _ -> system + " does not tolerate it");
   }
 
   /// Returns these faults without those that would take the majority of `nodes` by themselves. A
@@ -64,9 +62,9 @@ public record Feasible(List<RandomFaults> faults, List<Unsupported> unsupported)
     return new Feasible(sparing.faults, excluded);
   }
 
-  /// Tries a fault on some nodes. A target within a role or a group is known only when the fault
-  /// begins.
-  private static boolean sparesMajority(Fault fault, List<NodeId> nodes) {
+  /// Returns whether a fault leaves a majority, by trying it on some nodes. A target within a role
+  /// or a group is known only when the fault begins.
+  public static boolean sparesMajority(Fault fault, List<NodeId> nodes) {
     try {
       Fault resolved =
           new TargetResolver(nodes, new Seed(0).stream("trial"))

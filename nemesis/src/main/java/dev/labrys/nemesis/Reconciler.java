@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,10 @@ final class Reconciler {
   /// The faults that stay in force after they are healed.
   private final Set<Fault> retirements = new LinkedHashSet<>();
 
+  /// The flapping faults in force, and whether their links are up at the moment.
+  private final Map<Fault, Boolean> flaps = new IdentityHashMap<>();
+
+  private List<Fault> faults = List.of();
   private DesiredState desired;
   private List<Fault> membershipFaults = List.of();
   private boolean isNetworkDirty;
@@ -107,6 +112,8 @@ final class Reconciler {
   /// @param remaining the nodes that still have to be restored
   private void healAll(int attempts, Collection<NodeId> remaining, Consumer<List<String>> onDone) {
     DesiredState before = desired;
+    faults = List.of();
+    flaps.clear();
     desired = stateWith(List.of());
     isMembershipDirty |= !desired.hasSameMembership(before);
     dirtyNodes.clear();
@@ -134,7 +141,12 @@ final class Reconciler {
   void reconcile(Collection<Fault> inForce, Fault changed, Consumer<List<String>> onDone) {
     DesiredState before = desired;
     inForce.stream().filter(fault -> fault.has(FaultEffect.RETIRES_NODE)).forEach(retirements::add);
-    desired = stateWith(inForce);
+    faults = List.copyOf(inForce);
+    if (changed.kind() == FaultKind.FLAP && flaps.remove(changed) == null) {
+      flaps.put(changed, false);
+      flapLater(changed);
+    }
+    desired = currentState();
     inForce.stream()
         .filter(Fault::failsWritesAtOnce)
         .forEach(fault -> nodesWithFailedWrites.addAll(fault.nodes()));
@@ -172,6 +184,23 @@ final class Reconciler {
       }
     }
     pending.close();
+  }
+
+  private DesiredState currentState() {
+    return stateWith(faults.stream().filter(fault -> !flaps.getOrDefault(fault, false)).toList());
+  }
+
+  /// Reverses the links of a fault after each half of its period. An update that fails is repeated
+  /// with the next one.
+  private void flapLater(Fault fault) {
+    timeline.at(
+        timeline.nowNanos() + fault.get(FaultOption.PERIOD).toNanos() / 2,
+        () -> {
+          if (flaps.computeIfPresent(fault, (_, isUp) -> !isUp) != null) {
+            desired = currentState();
+            setNetwork(_ -> flapLater(fault));
+          }
+        });
   }
 
   DesiredState stateWith(Collection<Fault> faults) {

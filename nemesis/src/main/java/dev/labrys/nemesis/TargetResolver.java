@@ -94,9 +94,15 @@ final class TargetResolver {
 
   /// Resolves the target, if there is one.
   Fault anyNodes(Fault fault, Optional<NodeId> leader) throws MissedException {
-    return fault.links().isEmpty()
-        ? fault.with(TARGET, Target.of(pick(fault.get(TARGET), leader)))
-        : fault;
+    if (fault.links().isEmpty()) {
+      return fault.with(TARGET, Target.of(pick(fault.get(TARGET), leader)));
+    }
+    List<NodeId> order = fault.needsLeader() ? withFirst(requireLeader(leader)) : List.of();
+    List<Link> links = new ArrayList<>();
+    for (Link link : fault.links()) {
+      links.add(link.resolve(order));
+    }
+    return fault.with(FaultOption.LINKS, new LinkSet(links));
   }
 
   /// Resolves the target to one of its nodes.

@@ -37,6 +37,8 @@ final class FaultTest {
           "stall-sleep:target=leader",
           "crash-point:target=all,number=7,how=power-loss",
           "timer-drift:target=minority,rate=-20%",
+          "timer-drift:target=one,rate=5%",
+          "flap:links=leader<>follower1,period=3s",
           "latency:target=all,delay=200ms,jitter=1500us,direction=inbound",
           "latency:links=n1>n2+n3<>n4,delay=200ms,jitter=0s",
           "lose-packets:links=n1>n2,drop=20%",

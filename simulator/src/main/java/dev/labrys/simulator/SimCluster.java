@@ -95,7 +95,8 @@ public final class SimCluster
             .probed(
                 Set.of(Capability.RUN_COMMANDS, Capability.CHANGE_VERSIONS),
                 Optional.of("this needs processes or containers"))
-            .without(Capability.SHIFT_CLOCK, "simulated nodes have no wall clock; use timer-drift");
+            .without(
+                Capability.SHIFT_CLOCK, "a simulated library has no wall clock; use timer-drift");
     all = require(all, Capability.CHANGE_MEMBERS, features, Feature.MEMBERS, Feature.STATE);
     all = require(all, Capability.TRANSFER_LEADERSHIP, features, Feature.TRANSFER, Feature.STATE);
     all =

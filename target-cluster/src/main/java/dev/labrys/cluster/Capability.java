@@ -41,7 +41,7 @@ public enum Capability {
   CHANGE_VERSIONS(
       "restart a node with another version",
       "a server with the setting 'upgrade-to' or 'downgrade-to'"),
-  SHIFT_CLOCK("shift the wall clock of a node", "real nodes"),
+  SHIFT_CLOCK("shift the wall clock of a node", "a server, real or simulated"),
   LOSE_UNSYNCED_WRITES("lose the data that a node did not sync", Needs.OWN_DISKS),
   FILL_DISK("fill the disk of a node", Needs.OWN_DISKS),
   STALL_DISK("make syncs of a node's disk hang", Needs.REAL_OR_SIMULATED),

@@ -292,8 +292,8 @@ public interface Cluster extends Extensible, AutoCloseable {
     /// Sets the listener for each node that is killed because it has not shut down in time.
     void onStopTimeout(Consumer<NodeId> listener);
 
-    /// Reports each node that did not use its disk while that was slow or failing.
-    void onIdleDisk(Consumer<NodeId> listener);
+    /// Reports the end of each fault of a clock or a disk, and whether the node has noticed it.
+    void onTracedFaultEnd(BiConsumer<NodeId, Boolean> listener);
 
     /// Returns what `node` uses; empty if it has no visible process.
     Optional<Entry.ResourcesUsed> measure(NodeId node) throws IOException;

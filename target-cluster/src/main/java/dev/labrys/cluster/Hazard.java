@@ -13,7 +13,7 @@ public enum Hazard {
   DUPLICATES,
   /// A node or its timers are paused.
   PAUSE,
-  /// A node's clock is skewed.
+  /// A node's clock is skewed or paused, which a system that reads by lease need not survive.
   CLOCK,
   /// The disk of a node is slow, full or failing.
   DISK;

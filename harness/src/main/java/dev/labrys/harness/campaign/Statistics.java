@@ -1,5 +1,7 @@
 package dev.labrys.harness.campaign;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.coverage.Coverage;
@@ -33,6 +35,7 @@ import java.util.stream.Stream;
 /// @param overloadedRuns the number of valid runs during which the host stalled for a tenth of the
 ///   time
 /// @param trends an example for each subject
+/// @param survivals the best and the worst of the runs with a single fault
 public record Statistics(
     List<String> versions,
     long operations,
@@ -45,7 +48,8 @@ public record Statistics(
     long degradedNanos,
     long overloadedRuns,
     List<Trend> trends,
-    Performance performance) {
+    Performance performance,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Survival> survivals) {
   public static final Statistics NONE =
       new Statistics(
           List.of(),
@@ -59,7 +63,8 @@ public record Statistics(
           0,
           0,
           List.of(),
-          Performance.NONE);
+          Performance.NONE,
+          List.of());
 
   static Statistics of(RunId run, Experiment experiment, RunResult result) {
     RunEvents events = result.record().events();
@@ -93,7 +98,8 @@ public record Statistics(
         // A probe has the load of an earlier finding, and not that of its combination.
         isValid && !run.isProbe()
             ? Performance.of(experiment.load(), result.record(), recoveryNanos)
-            : Performance.NONE);
+            : Performance.NONE,
+        Survival.of(result.record()).stream().toList());
   }
 
   Statistics plus(Statistics other) {
@@ -117,6 +123,7 @@ public record Statistics(
                         BinaryOperator.minBy(Comparator.comparing(Trend::remark)),
                         TreeMap::new))
                 .values()),
-        performance.plus(other.performance));
+        performance.plus(other.performance),
+        Survival.extremes(Stream.concat(survivals.stream(), other.survivals.stream())));
   }
 }

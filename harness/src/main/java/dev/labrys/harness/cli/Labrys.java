@@ -27,6 +27,7 @@ import dev.labrys.harness.cli.run.SuiteCommand;
 import dev.labrys.harness.cli.run.SuiteInitCommand;
 import dev.labrys.harness.cli.run.SuiteRunCommand;
 import dev.labrys.harness.cli.run.SuiteWhyCommand;
+import dev.labrys.harness.cli.run.SurviveCommand;
 import dev.labrys.harness.cli.run.SystemsCommand;
 import dev.labrys.harness.cli.scaffold.NewSystemCommand;
 import dev.labrys.harness.cli.terminal.Choice;
@@ -73,9 +74,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
     header = "Test Raft implementations for correctness under faults.",
     description = {
       "Labrys runs clients against a cluster while it injects faults. It then checks that the"
-          + " history of their requests is linearizable and that the cluster recovered, and"
-          + " explains each violation. Nodes run in a deterministic simulator, as processes or in"
-          + " containers. It also checks histories from other tools, such as Jepsen.",
+              + " history of their requests is linearizable and that the cluster recovered, and"
+              + " explains each violation. Nodes run in a deterministic simulator, as processes or in"
+              + " containers. It also checks histories from other tools, such as Jepsen.",
           "",
       "To test your own code, connect it with 'systems new', and search for bugs with 'hunt'."
               + " Then 'replay' a failing run to debug it, and 'keep' it as a regression test.",
@@ -241,6 +242,7 @@ public final class Labrys {
     commands.put("run", () -> new RunCommand(terminal, drivers));
     commands.put("replay", () -> new ReplayCommand(terminal, drivers));
     commands.put("hunt", () -> new HuntCommand(terminal, drivers));
+    commands.put("survive", () -> new SurviveCommand(terminal, drivers));
     commands.put("open", () -> new OpenCommand(terminal));
     commands.put("merge", () -> new MergeCommand(terminal));
     commands.put("keep", () -> new KeepCommand(terminal, drivers));

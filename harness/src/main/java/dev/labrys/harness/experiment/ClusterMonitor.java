@@ -74,7 +74,8 @@ final class ClusterMonitor implements AutoCloseable {
     }
     if (cluster instanceof Cluster.Monitored local) {
       local.onStopTimeout(node -> recorder.record(new Entry.StopTimedOut(node.name())));
-      local.onIdleDisk(node -> recorder.record(new Entry.DiskWasIdle(node.name())));
+      local.onTracedFaultEnd((node, wasNoticed) ->
+          recorder.record(new Entry.TracedFaultEnded(node.name(), wasNoticed)));
       local.onStartTimeout((node, time) ->
           recorder.record(
               new Entry.StartTimedOut(node.name(), timeline.nowNanos() - time.toNanos())));

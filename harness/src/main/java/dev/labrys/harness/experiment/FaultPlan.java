@@ -8,10 +8,12 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
+import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Topology;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultOption;
 import dev.labrys.nemesis.Feasible;
+import dev.labrys.nemesis.Link;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.nemesis.Target;
@@ -105,6 +107,23 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
         .toList();
   }
 
+  /// Returns a fault on the leader that the [#selections] could have drawn by chance, and that
+  /// deposes it.
+  Optional<Fault> deposing() {
+    return selections().stream()
+        .flatMap(selection -> selection.faults().stream())
+        .filter(fault ->
+            fault.has(FaultEffect.MAY_DEPOSE_LEADER) && !fault.has(FaultEffect.MAY_RESTART_PROCESS))
+        .filter(fault -> !fault.sparesLeader())
+        .filter(fault ->
+            fault
+                .find(FaultOption.TARGET)
+                .filter(Set.of(Target.Role.LEADER, Target.Role.ONE, Target.Role.MINORITY)::contains)
+                .isPresent())
+        .findFirst()
+        .map(fault -> fault.with(FaultOption.TARGET, Target.Role.LEADER));
+  }
+
   private static Feasible feasible(
       Plan.Task.Random random, Experiment experiment, Capabilities capabilities) {
     ClusterPlan cluster = experiment.cluster();
@@ -117,8 +136,7 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
                     cluster.nodeNames(), "it would take the majority; " + consent))
             .orElse(supported);
     if (random.isAuto()) {
-      return feasible.toleratedBy(
-          experiment.cluster().tested().name(), experiment.cluster().notTolerated());
+      return feasible.toleratedBy(cluster.tested().name(), cluster::tolerates);
     }
     List<RandomFaults> required =
         random.faults().stream().map(kind -> kind.withPossibleDefaults(capabilities)).toList();
@@ -158,11 +176,12 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
                   .faults()
                   .forEach(kind ->
                       nanos.addAndGet(
-                          (Run.Phases.MAX_INJECTIONS + 1) * kind.duration().maxNanos()));
+                          (MissingFaults.MAX_INJECTIONS + 1) * kind.duration().maxNanos()));
               return random;
             });
     // A cluster that must keep its majority gets time to recover from each fault.
     return nanos.get()
+        + experiment.nemesis().recovery().toNanos()
         + (experiment.cluster().running().isPresent()
             ? 10 * experiment.load().time().toNanos()
             : 0);
@@ -187,7 +206,7 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
   private static void requireNodes(Experiment experiment) {
     SortedSet<NodeId> nodes = new TreeSet<>(experiment.cluster().nodeNames());
     for (NodeId node : nodes) {
-      if (Target.isRole(node.name())) {
+      if (Target.isRole(node.name()) || Link.isPlaceholder(node)) {
         throw new InvalidInputException(
             "a node can't be named %s, which is a target of faults: rename it".formatted(node));
       }

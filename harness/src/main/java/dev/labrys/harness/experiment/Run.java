@@ -1,6 +1,5 @@
 package dev.labrys.harness.experiment;
 
-import dev.labrys.checker.run.coverage.FaultCoverage;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
@@ -23,10 +22,8 @@ import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.RunRecorder;
-import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
-import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.simulator.Simulation;
 import dev.labrys.simulator.Trace;
 import dev.labrys.workload.ClientPool;
@@ -39,12 +36,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /// One run of an experiment, from the start of its cluster to its verdict. [#perform] takes these
@@ -253,9 +248,6 @@ public final class Run {
 
     private static final Set<String> KEY_VALUE_WORKLOADS = Set.of("register", "cas-register");
 
-    /// How often [#injectMissing] tries each kind of fault.
-    static final int MAX_INJECTIONS = 3;
-
     private final RunContext context;
     private final Cluster cluster;
     private final List<NodeId> nodes;
@@ -412,6 +404,10 @@ public final class Run {
       if (faults.losesMinority()) {
         recorder.record(new Entry.MinorityLossPlanned());
       }
+      experiment
+          .nemesis()
+          .maxOutage()
+          .ifPresent(limit -> recorder.record(new Entry.OutageLimited(limit.toNanos())));
       probe.attachTo(clients);
       timeline.at(0, () -> nemesis.play(plan, seed, progress::completed, this::onPlanFinished));
       CompletableFuture<Void> load =
@@ -435,7 +431,8 @@ public final class Run {
           awaitTimedFaults(shouldStop);
         }
         await(() -> shouldStop.getAsBoolean() || !probe.holdsPlan());
-        injectMissing(faults.selections(), shouldStop);
+        new MissingFaults(nemesis, timeline, recorder.events(), shouldStop, this::await)
+            .inject(faults, seed);
         heal();
       }
       awaitRecovery(shouldStop);
@@ -464,34 +461,6 @@ public final class Run {
         await(() -> shouldStop.getAsBoolean() || !nemesis.hasTimedFault());
         progress.step("testing");
       }
-    }
-
-    /// Injects each kind of fault that random times have left out, or that has not had an effect.
-    private void injectMissing(List<RandomFaults> selections, BooleanSupplier shouldStop)
-        throws InterruptedException {
-      RandomGenerator random = seed.stream("missing faults");
-      for (RandomFaults selection : selections) {
-        for (int attempt = 0;
-            attempt < MAX_INJECTIONS
-                && !shouldStop.getAsBoolean()
-                && FaultCoverage.missing(recorder.events())
-                    .contains(selection.faults().getFirst().accountedAs(selection.name()));
-            attempt++) {
-          int entry = nemesis.newEntry();
-          Future<Incident> injection =
-              nemesis.injectWhenReady(
-                  entry, selection.faults().get(random.nextInt(selection.faults().size())));
-          await(() -> shouldStop.getAsBoolean() || injection.isDone());
-          pause(selection.duration().minNanos(), shouldStop);
-          Future<List<String>> _ = nemesis.heal(entry);
-          pause(recorder.events().setup().electionNanos(), shouldStop);
-        }
-      }
-    }
-
-    private void pause(long nanos, BooleanSupplier shouldStop) throws InterruptedException {
-      long endNanos = timeline.nowNanos() + nanos;
-      await(() -> shouldStop.getAsBoolean() || timeline.nowNanos() >= endNanos);
     }
 
     /// Continues the load through the quiet period, and then until its liveness is decided.

@@ -49,6 +49,14 @@ public record StallAnswer(Status status, String verdict, String explanation) {
                     : StallText.describe(runs.getLast().outcome())));
   }
 
+  /// Returns this answer with further lines of explanation.
+  public StallAnswer with(String lines) {
+    return new StallAnswer(
+        status,
+        verdict,
+        lines.isEmpty() ? explanation : explanation.stripTrailing() + "\n" + lines);
+  }
+
   /// Returns this answer after a violation, which matters more.
   public StallAnswer after(Violation violation) {
     return new StallAnswer(

@@ -3,6 +3,7 @@ package dev.labrys.harness.results;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.harness.campaign.Finding;
 import dev.labrys.harness.campaign.Monitor;
+import dev.labrys.harness.campaign.Survival;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.experiment.store.RunStore;
 import dev.labrys.harness.report.Summary;
@@ -104,6 +105,19 @@ public record Nights(List<Stored> all) {
               changes.add(
                   "%s: it was %s, and is now %s"
                       .formatted(part.label(), before.outcome(), part.outcome())));
+      all.reversed().stream()
+          .findFirst()
+          .flatMap(night -> night.results().part(part.label()))
+          .flatMap(Nights::wasDown)
+          .filter(before -> wasDown(part).equals(Optional.of(!before)))
+          .ifPresent(before ->
+              changes.add(
+                  "%s: the cluster %s"
+                      .formatted(
+                          part.label(),
+                          before
+                              ? "was down throughout, and now keeps serving"
+                              : "kept serving, and is now down throughout")));
       for (Metric metric : Metric.values()) {
         List<Double> series = metric.series(part, this);
         if (!part.goal().expectsViolation() && metric.isRegression(series)) {
@@ -118,6 +132,15 @@ public record Nights(List<Stored> all) {
       }
     }
     return changes;
+  }
+
+  /// Returns whether a gray failure stopped the cluster; empty unless all its runs agree.
+  private static Optional<Boolean> wasDown(Part part) {
+    List<Boolean> outcomes =
+        part.tally().statistics().survivals().stream().map(Survival::wasDown).distinct().toList();
+    return part.failure().isPresent() && outcomes.size() == 1
+        ? Optional.of(outcomes.getFirst())
+        : Optional.empty();
   }
 
   /// Returns whether a team would want to hear of this night. Accepted findings come and go by

@@ -4,6 +4,7 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.harness.campaign.CampaignOutcome;
 import dev.labrys.harness.campaign.Goal;
 import dev.labrys.harness.campaign.Tally;
+import dev.labrys.nemesis.liveness.GrayFailure;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,5 +57,10 @@ public record Part(
                 goal.isFoundIn(tally) ? "found" : "not found",
                 CheckResult.count(tally.runs(), "run"))
         : tally.describe();
+  }
+
+  /// Returns the gray failure that this part tests, if it does.
+  public Optional<GrayFailure> failure() {
+    return GrayFailure.named(label.faults());
   }
 }

@@ -10,7 +10,6 @@ import static dev.labrys.nemesis.Target.Role.MAJORITY;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.systemfile.SystemUnderTest;
@@ -33,7 +32,6 @@ record DrawnCluster(
     SystemUnderTest system,
     Capabilities capabilities,
     Set<Tolerance> tolerances,
-    Set<Hazard> notTolerated,
     Profile profile) {
 
   /// The faults that apply to a single-node cluster.
@@ -114,20 +112,12 @@ record DrawnCluster(
     if (sparesMajority() && !fault.isEvent() && !affectsOnlyMinority(fault)) {
       return Optional.of("it affects a majority, and 'allow-majority-loss' is not set");
     }
-    if (!fault.avoids(notTolerated)
-        || (skewsClock(fault) && !tolerances.contains(Tolerance.CLOCK_SKEW))
-        || (fault.changesMembers() && !toleratesChange(fault))) {
+    if (!plan.tolerates(fault) || (fault.changesMembers() && !toleratesChange(fault))) {
       return Optional.of("the system does not tolerate '%s'".formatted(fault.kind()));
     }
     return Feasible.unsupported(List.of(fault), capabilities).stream()
         .map(Feasible.Unsupported::reason)
         .findFirst();
-  }
-
-  /// The timers of a real node are stalled by pausing its monotonic clock, which also extends its leases.
-  private boolean skewsClock(Fault fault) {
-    return fault.hazards().contains(Hazard.CLOCK)
-        || (fault.kind() == FaultKind.STALL_TIMERS && !hasVirtualTime());
   }
 
   /// Returns whether the system tolerates a membership change. A server that is removed for good
@@ -140,6 +130,9 @@ record DrawnCluster(
   }
 
   private boolean affectsOnlyMinority(Fault fault) {
+    if (fault.find(FaultOption.LINKS).isPresent()) {
+      return Feasible.sparesMajority(fault, plan.nodeNames());
+    }
     return fault.kind() == SPLIT
         ? nodes() % 2 == 1 && fault.get(LAYOUT) == HALVES
         : nodes() > 2 && !Set.<Target>of(ALL, MAJORITY, FOLLOWERS).contains(fault.get(TARGET));

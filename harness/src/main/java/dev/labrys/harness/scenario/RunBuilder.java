@@ -176,11 +176,20 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
 
   /// Returns a run of an [AvailabilityPlan], in which each node has clients.
   Experiment availability() {
-    Duration recovery = Duration.ofNanos(recoveryNanos(lost(List.of(), 1, MINORITY_WITH_LEADER)));
-    Plan plan = cluster.plan().availabilityPlan(recovery, cluster::allows).plan();
     // A simulated hunt has many such windows, and its adapter may interrupt this one with errors.
-    List<Experiment.Demand> demands =
-        cluster.hasVirtualTime() ? List.of() : List.of(Experiment.Demand.MINORITY_LOSS);
+    return judged(
+        recovery -> cluster.plan().availabilityPlan(recovery, cluster::allows).plan(),
+        cluster.hasVirtualTime() ? List.of() : List.of(Experiment.Demand.MINORITY_LOSS));
+  }
+
+  /// Returns a run in which each node has clients, and whose plan depends on the recovery bound.
+  Experiment judged(Function<Duration, Plan> planFor) {
+    return judged(planFor, List.of());
+  }
+
+  private Experiment judged(Function<Duration, Plan> planFor, List<Experiment.Demand> demands) {
+    Duration recovery = Duration.ofNanos(recoveryNanos(lost(List.of(), 1, MINORITY_WITH_LEADER)));
+    Plan plan = planFor.apply(recovery);
     Experiment run =
         build(plan, plan.lengthNanos(new Seed(seed)), Client.Routing.OWN_NODE).toBuilder()
             .nemesis(new Experiment.NemesisPlan(plan, recovery, demands))

@@ -313,12 +313,7 @@ public final class Swarm {
       ClusterPlan plan =
           cluster.running().isPresent() ? cluster : withSize(withSettings(draw), draw);
       return new DrawnCluster(
-          plan,
-          plan.tested(),
-          capabilities,
-          plan.tolerances(),
-          plan.notTolerated(),
-          Profile.of(plan));
+          plan, plan.tested(), capabilities, plan.tolerances(), Profile.of(plan));
     });
   }
 

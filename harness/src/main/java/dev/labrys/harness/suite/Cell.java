@@ -2,6 +2,8 @@ package dev.labrys.harness.suite;
 
 import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.campaign.Goal;
+import dev.labrys.harness.campaign.Survival;
+import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentBuilder;
@@ -9,6 +11,9 @@ import dev.labrys.harness.results.Part;
 import dev.labrys.harness.systemfile.Control;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.liveness.GrayFailure;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,10 +33,46 @@ public record Cell(
     Tuning tuning,
     Set<FaultKind> allowedFaults) {
 
+  /// Returns the run of a gray failure.
+  ///
+  /// @throws UnsupportedOperationException if this cluster can't have it
+  Experiment survival(Mix mix, Drivers drivers) throws IOException {
+    ClusterPlan plan = cluster.withFirstAlternatives();
+    return Survival.experiment(
+        plan,
+        mix.failure().orElseThrow(),
+        drivers.of(plan).capabilities(),
+        tuning,
+        mix.maxOutage());
+  }
+
+  /// Returns why this cell's gray failure is not possible here, unless the suite has a limit for
+  /// it, which must not go unchecked.
+  Optional<String> obstacle(Drivers drivers) {
+    Mix mix = mixes.getFirst();
+    try {
+      if (mix.failure().isPresent() && mix.maxOutage().isEmpty()) {
+        Experiment _ = survival(mix, drivers);
+      }
+      return Optional.empty();
+    } catch (UnsupportedOperationException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    } catch (IOException _) {
+      // The cell reports a cluster that can't be reached when it runs.
+      return Optional.empty();
+    }
+  }
+
   /// A workload, and faults in the syntax of `labrys run --faults`.
   ///
   /// @param file the plan, if `faults` is the path of one
-  public record Mix(String workload, String faults, Optional<Plan> file) {
+  /// @param maxOutage the limit that the suite sets for a gray failure
+  public record Mix(
+      String workload, String faults, Optional<Plan> file, Optional<Duration> maxOutage) {
+    public Mix(String workload, String faults, Optional<Plan> file) {
+      this(workload, faults, file, Optional.empty());
+    }
+
     public Mix(String workload, String faults) {
       this(workload, faults, Optional.empty());
     }
@@ -41,6 +82,13 @@ public record Cell(
 
     /// Stands for the faults of an [AvailabilityPlan].
     static final String AVAILABILITY = "availability";
+
+    /// Stands for each [GrayFailure] that is possible.
+    static final String GRAY_FAILURES = "gray-failures";
+
+    Optional<GrayFailure> failure() {
+      return GrayFailure.named(faults);
+    }
 
     /// Returns the mix of a control experiment.
     public static Mix of(Control control, ClusterPlan cluster) {

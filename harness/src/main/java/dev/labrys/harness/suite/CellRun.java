@@ -9,7 +9,6 @@ import dev.labrys.harness.campaign.Finding;
 import dev.labrys.harness.campaign.Monitor;
 import dev.labrys.harness.campaign.PlannedRun;
 import dev.labrys.harness.campaign.RunExecutor;
-import dev.labrys.harness.campaign.RunOutcome;
 import dev.labrys.harness.campaign.SavedRuns;
 import dev.labrys.harness.campaign.Tally;
 import dev.labrys.harness.experiment.Run;
@@ -114,10 +113,8 @@ final class CellRun {
         Stream<String> skipped =
             Run.check(plan, executor.drivers()).stream()
                 .map(text -> cell.label().system() + ": " + text);
-        streams.add(
-            PlannedRun.withNewSeeds(List.of(plan), seed, plan.name(), 1)
-                .map(this::withTurnTime)
-                .iterator());
+        streams.add(PlannedRun.withNewSeeds(List.of(plan), seed, plan.name(), 1).iterator());
+
         scope = Scope.of(executor, Stream.concat(cell.caveats().stream(), skipped).toList());
       }
     }
@@ -127,6 +124,12 @@ final class CellRun {
   private Experiment experiment(Cell.Mix mix) throws IOException {
     ExperimentBuilder builder =
         mix.on(cell.cluster(), cell.tuning()).huntContext(HuntContext.pinned(known));
+    if (mix.failure().isPresent()) {
+      return cell.survival(mix, executor.drivers()).toBuilder()
+          .workload(mix.workload())
+          .huntContext(HuntContext.pinned(known))
+          .build();
+    }
     if (mix.file().isPresent()) {
       builder.nemesis(
           new Experiment.NemesisPlan(
@@ -152,22 +155,6 @@ final class CellRun {
     return builder.time(builder.build().timeForPlan().plusSeconds(1)).build();
   }
 
-  private PlannedRun withTurnTime(PlannedRun run) {
-    Experiment planned = run.experiment().get();
-    Experiment experiment =
-        planned.nemesis().plan().ending().isOpen() && !planned.nemesis().plan().isTimed()
-            ? planned.toBuilder().time(turnTime()).build()
-            : planned;
-    return new PlannedRun(run.id(), () -> experiment);
-  }
-
-  /// Random faults can miss the leader in a short run, so runs after a vacuous one are longer.
-  private Duration turnTime() {
-    boolean isTooShort =
-        !cell.mixes().contains(Cell.Mix.HUNT) && campaign.tally().runs(RunOutcome.VACUOUS) > 0;
-    return isTooShort ? time.multipliedBy(2) : time;
-  }
-
   Cell cell() {
     return cell;
   }
@@ -182,7 +169,7 @@ final class CellRun {
     return !streams.isEmpty()
         && !campaign.isAborted()
         && !cell.goal().isFoundIn(campaign.tally())
-        && (executor.has(Guarantee.VIRTUAL_TIME) || deadline.remaining().compareTo(turnTime()) > 0);
+        && (executor.has(Guarantee.VIRTUAL_TIME) || deadline.remaining().compareTo(time) > 0);
   }
 
   /// Performs a turn, whose number is counted from 0.
@@ -254,6 +241,6 @@ final class CellRun {
   }
 
   private Deadline forFinding(Deadline deadline) {
-    return deadline.within(turnTime().multipliedBy(TURNS_PER_FINDING));
+    return deadline.within(time.multipliedBy(TURNS_PER_FINDING));
   }
 }

@@ -3,6 +3,7 @@ package dev.labrys.harness.suite;
 import dev.labrys.checker.run.Symptom;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.config.Yaml;
@@ -23,12 +24,14 @@ import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.RandomFaults;
+import dev.labrys.nemesis.liveness.GrayFailure;
 import dev.labrys.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,6 +63,7 @@ public record Suite(
     List<KnownFinding> known) {
   private static final Duration DEFAULT_TIME = Duration.ofSeconds(30);
   private static final int DEFAULT_NODES = 3;
+  private static final String MAX_OUTAGE = "max-outage";
   public static final String DEFAULT_DISK = "10GiB";
 
   public Suite {
@@ -121,7 +125,7 @@ public record Suite(
   private static Suite parseFields(Path file, String text, Optional<Deployment> override) {
     Set<String> names = new HashSet<>(Tuning.FIELDS);
     names.addAll(Set.of("suite", "budget", "time", "disk", "deploy", "systems", "workloads"));
-    names.addAll(Set.of("faults", "nodes", "canaries", Cell.Mix.AVAILABILITY, "known"));
+    names.addAll(Set.of("faults", "nodes", "canaries", MAX_OUTAGE, Cell.Mix.AVAILABILITY, "known"));
     YamlFields fields = YamlFields.of(YamlReader.read(text), names);
     Optional<Deployment> deployment =
         override.or(
@@ -224,6 +228,7 @@ public record Suite(
     return cells.stream()
         .filter(cell -> cell.cluster().equals(cluster))
         .flatMap(cell -> cell.mixes().stream())
+        .filter(mix -> mix.failure().isEmpty())
         .flatMap(mix ->
             mix
                 .file()
@@ -257,10 +262,14 @@ public record Suite(
             : List.of(
                 "not run, because %s lacks their operations: %s"
                     .formatted(target.name(), String.join(", ", skipped)));
+    Map<String, Duration> limits =
+        target.sourceOf(MAX_OUTAGE, fields).optional(MAX_OUTAGE, Suite::limits).orElse(Map.of());
     Set<Cell.Mix> mixes = new LinkedHashSet<>();
     for (String workload : workloads) {
-      mixes.addAll(
-          target.sourceOf("faults", fields).items("faults", yaml -> mix(workload, yaml, target)));
+      target
+          .sourceOf("faults", fields)
+          .items("faults", yaml -> mixes(workload, yaml, target, limits))
+          .forEach(mixes::addAll);
     }
     if (mixes.isEmpty()) {
       throw target.entry().mapping().error("there is nothing to run: specify 'faults'");
@@ -287,7 +296,7 @@ public record Suite(
   private static Target target(
       Path file, Yaml yaml, Optional<Deployment> deployment, int nodes, Tuning defaults) {
     Set<String> names = new HashSet<>(ClusterSelection.FIELDS);
-    names.addAll(Set.of("expect", "workloads", "faults"));
+    names.addAll(Set.of("expect", "workloads", "faults", MAX_OUTAGE));
     names.addAll(Tuning.FIELDS);
     YamlFields fields =
         yaml instanceof Yaml.Scalar
@@ -351,6 +360,34 @@ public record Suite(
           "none of the systems has the operations of the workload '%s'".formatted(name));
     }
     return name;
+  }
+
+  private static Map<String, Duration> limits(Yaml yaml) {
+    Set<String> names =
+        Stream.of(GrayFailure.values()).map(GrayFailure::toString).collect(Collectors.toSet());
+    Map<String, Duration> limits = new HashMap<>();
+    YamlFields.of(yaml, names)
+        .fields()
+        .forEach((name, value) ->
+            limits.put(name, Duration.ofNanos(YamlFields.parse(value, Durations::parse))));
+    return limits;
+  }
+
+  private static List<Cell.Mix> mixes(
+      String workload, Yaml yaml, Target target, Map<String, Duration> limits) {
+    String name = YamlFields.text(yaml);
+    List<GrayFailure> failures =
+        name.equals(Cell.Mix.GRAY_FAILURES)
+            ? List.of(GrayFailure.values())
+            : GrayFailure.named(name).stream().toList();
+    return failures.isEmpty()
+        ? List.of(mix(workload, yaml, target))
+        : failures.stream()
+            .map(GrayFailure::toString)
+            .map(failure ->
+                new Cell.Mix(
+                    workload, failure, Optional.empty(), Optional.ofNullable(limits.get(failure))))
+            .toList();
   }
 
   private static Cell.Mix mix(String workload, Yaml yaml, Target target) {

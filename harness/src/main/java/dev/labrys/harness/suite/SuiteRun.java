@@ -84,7 +84,13 @@ public final class SuiteRun {
     this.origin = suite.origin();
     this.options = options;
     this.monitor = monitor;
-    List<Cell> cells = suite.cells(options.shard().orElse(Shard.WHOLE));
+    List<Cell> cells = new ArrayList<>();
+    for (Cell cell : suite.cells(options.shard().orElse(Shard.WHOLE))) {
+      cell.obstacle(drivers)
+          .ifPresentOrElse(
+              reason -> monitor.log("left out: %s: %s".formatted(cell.label(), reason)),
+              () -> cells.add(cell));
+    }
     Optional<Nights.Stored> resumed =
         options.resumes() ? interrupted(origin, options) : Optional.empty();
     Optional<Results> before = resumed.map(Nights.Stored::results);

@@ -75,7 +75,8 @@ public final class Tallies {
               0,
               0,
               List.of(),
-              Performance.NONE));
+              Performance.NONE,
+              List.of()));
     }
   }
 

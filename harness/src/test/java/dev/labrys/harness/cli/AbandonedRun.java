@@ -27,7 +27,9 @@ public final class AbandonedRun {
     if (arguments.length == 1) {
       ProcessCluster.start(options, new Sleeper());
     } else {
-      ProcessCluster.start(options.providing(Set.of(NodeProvision.OWN_DISKS)), new Sleeper())
+      ProcessCluster.start(
+              options.providing(Set.of(NodeProvision.OWN_DISKS, NodeProvision.TRACERS)),
+              new Sleeper())
           .setConditions(
               NodeId.numbered(1), NodeConditions.DEFAULT.with(NodeConditions.Disk.STALLED));
     }

@@ -226,7 +226,8 @@ final class SummaryTest {
                 0,
                 0,
                 List.of(),
-                Performance.NONE));
+                Performance.NONE,
+                List.of()));
 
     assertThat(summarize(Tallies.of(Status.VALID, "1").plus(partly)).notes())
         .anyMatch(note -> note.contains("1 valid run did not audit every replica"));
@@ -254,7 +255,8 @@ final class SummaryTest {
                     0,
                     0,
                     List.of(),
-                    speed)));
+                    speed,
+                    List.of())));
   }
 
   @ParameterizedTest

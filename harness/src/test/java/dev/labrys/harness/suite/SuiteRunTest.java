@@ -9,6 +9,7 @@ import dev.labrys.harness.campaign.Deadline;
 import dev.labrys.harness.campaign.Monitor;
 import dev.labrys.harness.campaign.RunExecutor;
 import dev.labrys.harness.campaign.RunOutcome;
+import dev.labrys.harness.campaign.Survival;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunStore;
@@ -69,19 +70,35 @@ final class SuiteRunTest {
   }
 
   @Test
-  void runsAfterAVacuousOneAreLonger() throws IOException {
-    // Only a longer run has time for the long pause.
+  void runDeposesALeaderThatChanceHasSpared() throws IOException {
     String text =
-        TEXT.replace("time: 5s", "time: 20s")
-            .replaceAll(
-                "faults: .*",
-                "faults:"
-                    + " ['pause:target=one,interval=1s,duration=1ms,pause:target=leader,interval=20s,duration=3s']");
+        TEXT.replaceAll("faults: .*", "faults: ['pause:target=one,interval=1s,duration=1ms']");
 
     Results results = night(text, Optional.empty(), 1, Monitor.NONE).perform(Deadline.none());
 
-    assertThat(results.total().runs(RunOutcome.VACUOUS)).isOne();
+    assertThat(results.total().runs(RunOutcome.VACUOUS)).isZero();
     assertThat(results.verdict()).isEqualTo(CampaignOutcome.PASS);
+  }
+
+  @Test
+  void outageWithoutAPromiseFailsTheNightOnlyByALimit() throws IOException {
+    String text =
+        TEXT.replaceAll("faults: .*", "availability: no\nfaults: [leader-disk-stall, bridge]");
+    String system = "{system: labrys-raft, set: {check-quorum: false}}";
+    SuiteRun first = night(text.replace("labrys-raft", system), Optional.empty(), 1, Monitor.NONE);
+
+    Results results = first.perform(Deadline.none());
+
+    assertThat(results.verdict()).isEqualTo(CampaignOutcome.PASS);
+    assertThat(results.tests())
+        .singleElement()
+        .satisfies(part ->
+            assertThat(part.tally().statistics().survivals())
+                .allMatch(Survival::wasDown)
+                .isNotEmpty());
+    String limited = text.replace("labrys-raft", system) + "max-outage: {leader-disk-stall: 3s}";
+    assertThat(night(limited, Optional.empty(), 1, Monitor.NONE).perform(Deadline.none()).status())
+        .isEqualTo(Status.INVALID);
   }
 
   @Test

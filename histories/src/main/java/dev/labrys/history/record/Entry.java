@@ -107,8 +107,14 @@ public sealed interface Entry {
   /// A node was still running long after it was asked to shut down, so it was killed.
   record StopTimedOut(String node) implements Entry {}
 
-  /// The disk faults of a node have ended, without having delayed or failed any of its calls.
-  record DiskWasIdle(String node) implements Entry {}
+  /// A fault of a node's clock or disk has ended.
+  ///
+  /// @param wasNoticed whether its tracer saw the node read that clock, or make a call that it
+  ///   delayed or failed
+  record TracedFaultEnded(String node, boolean wasNoticed) implements Entry {}
+
+  /// The user allows no outage that is longer than this, whatever the faults.
+  record OutageLimited(long nanos) implements Entry {}
 
   /// An upgrade or a downgrade has failed, or has moved the whole cluster.
   record RolloutEnded(String kind, boolean hasSucceeded) implements Entry {}

@@ -26,6 +26,9 @@ public enum FaultEffect {
   LOSES_DURABLE_DATA,
   /// Writes or syncs fail or hang, so the node may exit.
   FAILS_WRITES,
+  /// Syncs hang. Such a fault also has the effect [#FAILS_WRITES].
+  STALLS_WRITES,
+
   /// Syncs are slow, but complete.
   DELAYS_WRITES,
   /// The links carry nothing.
@@ -34,6 +37,9 @@ public enum FaultEffect {
   DELAYS_MESSAGES,
   /// Clients can't reach the node, but other nodes can.
   CUTS_OFF_CLIENTS,
+  /// The wall clock is wrong. Raft does not depend on it.
+  SHIFTS_CLOCK,
+
   /// The node is added to the membership or removed from it. It may then shut down, and may rejoin
   /// without its data.
   CHANGES_MEMBERSHIP,

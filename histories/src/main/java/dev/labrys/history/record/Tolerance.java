@@ -6,8 +6,10 @@ import java.util.Locale;
 /// that they do.
 public enum Tolerance {
   PARTIAL_PARTITIONS(
-      "The majority stays available while a minority is down or connected in only one"
-          + " direction, however long that lasts. This requires PreVote and CheckQuorum."),
+      "The cluster stays available while a majority is fully connected, whichever other links are"
+          + " cut, lossy or flapping. This requires PreVote and CheckQuorum."),
+  STALLED_DISKS(
+      "A leader whose disk hangs is replaced, and a follower whose disk hangs holds nobody up."),
 
   MEMBERSHIP_CHANGES(
       "Nodes can be removed, and may be added again. A removed node keeps running, and must not"
@@ -24,7 +26,7 @@ public enum Tolerance {
       "A cluster that has been upgraded can return to the older version, one node at a time, with"
           + " the steps under `downgrade`."),
   IDLE_PERIODS("All nodes catch up after a fault even if no client sends a request."),
-  CLOCK_SKEW("Safety does not depend on the nodes' clocks, as it does with leader leases."),
+
   CORRUPT_FILES(
       "A node may find a flipped bit in one of its files. It may refuse to start or repair itself,"
           + " but must not serve different data or harm the others. A server must declare its"

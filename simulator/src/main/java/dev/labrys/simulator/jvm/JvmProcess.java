@@ -16,6 +16,7 @@ import dev.labrys.simulator.os.Clock;
 import dev.labrys.simulator.os.Devices;
 import dev.labrys.simulator.os.net.Network;
 import dev.labrys.simulator.server.ServerProcess;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -162,6 +163,12 @@ public final class JvmProcess implements ServerProcess, Devices {
     } else {
       listener.exited(code);
     }
+  }
+
+  /// This is the only request that the host of a Java server receives.
+  @Override
+  public void setWallOffset(long nanos) {
+    inputs.add(new Input.Request(0, ByteBuffer.allocate(Long.BYTES).putLong(nanos).array()));
   }
 
   /// Ends the process as SIGTERM does, except that shutdown hooks don't run.

@@ -90,7 +90,7 @@ final class Guest implements AutoCloseable {
     file.resize(box.capacity());
     box.putLong(TIMEOUT, 1);
     set(Field.ARGUMENTS, ProcessHandle.current().pid());
-    set(Field.EPOCH, Clock.EPOCH_NANOS);
+
     set(Field.STALLED, NO_THREAD);
   }
 

@@ -231,6 +231,7 @@ public final class SimProcess {
   void run(long horizonNanos, long limitNanos) {
     Guest running = guest();
     running.set(Guest.Field.NOW, machine.clock().nowNanos());
+    running.set(Guest.Field.EPOCH, machine.clock().wallNanos() - machine.clock().nowNanos());
     running.set(Guest.Field.HORIZON, horizonNanos);
     running.set(Guest.Field.LIMIT, limitNanos);
     running.set(Guest.Field.MAX_PREEMPTION, maxPreemptionNanos);

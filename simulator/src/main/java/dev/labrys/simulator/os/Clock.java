@@ -17,6 +17,7 @@ public final class Clock {
   private final RandomGenerator random;
   private long nowNanos;
   private long alarmCount;
+  private long wallOffsetNanos;
 
   /// A pending action.
   public record Alarm(long nanos, long number, Runnable action) implements Comparable<Alarm> {
@@ -39,7 +40,12 @@ public final class Clock {
   }
 
   public long wallNanos() {
-    return EPOCH_NANOS + nowNanos;
+    return EPOCH_NANOS + wallOffsetNanos + nowNanos;
+  }
+
+  /// Sets how far the wall clock is ahead. Timers that are pending keep their time.
+  public void setWallOffset(long nanos) {
+    wallOffsetNanos = nanos;
   }
 
   /// Moves the clock forward. Alarms that it passes fire late, as after a pause.

@@ -4,6 +4,7 @@ import static dev.labrys.simulator.NodeDevices.LOOKAHEAD_NANOS;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Launch;
+import dev.labrys.cluster.WallClock;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.sdk.node.Event;
@@ -26,6 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -62,13 +64,20 @@ final class Server implements Node, ServerProcess.Listener {
   private boolean hasReadyLine;
   private boolean hasStartedGateway;
   private long timerNanos = Clock.NEVER;
+  private WallClock wallClock = WallClock.ACCURATE;
+  private long skewedSinceNanos;
+  private long wallOffsetNanos;
 
   /// The commands and callbacks of a server.
   ///
   /// @param onLine receives each line that the server prints
   /// @param onExit receives its exit code
   record Setup(
-      Launch launch, Optional<List<String>> gateway, Consumer<String> onLine, IntConsumer onExit) {}
+      Launch launch,
+      Optional<List<String>> gateway,
+      Consumer<String> onLine,
+      IntConsumer onExit,
+      Supplier<WallClock> wallClock) {}
 
   Server(ServerProcess.Driver driver, ServerProcess.Startup startup, Setup setup) {
     this.startup = startup;
@@ -81,6 +90,7 @@ final class Server implements Node, ServerProcess.Listener {
   public void step(long nowNanos, Input input, Consumer<Output> sink) {
     outputs = sink;
     machine.clock().advanceTo(nowNanos);
+    followWallClock(nowNanos);
     if (timerNanos < nowNanos - LOOKAHEAD_NANOS) {
       process.resume();
     }
@@ -107,6 +117,21 @@ final class Server implements Node, ServerProcess.Listener {
   /// Starts a command with the environment of the server.
   SimProcess execute(List<String> command, Consumer<String> output) {
     return machine.start(command, startup.environment(), output);
+  }
+
+  /// Applies the faults of the wall clock. Its offset changes only between steps, and not before
+  /// the process has started.
+  private void followWallClock(long nowNanos) {
+    WallClock desired = setup.wallClock().get();
+    if (!desired.equals(wallClock)) {
+      wallClock = desired;
+      skewedSinceNanos = nowNanos;
+    }
+    long offsetNanos = wallClock.aheadNanos(nowNanos - skewedSinceNanos);
+    if (offsetNanos != wallOffsetNanos && nowNanos > startup.nowNanos()) {
+      wallOffsetNanos = offsetNanos;
+      process.setWallOffset(offsetNanos);
+    }
   }
 
   private long run(long nowNanos) {

@@ -16,6 +16,7 @@ import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Tactic;
 import dev.labrys.cluster.Ticker;
+import dev.labrys.cluster.WallClock;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.membership.Rejoins;
 import dev.labrys.history.record.FaultEffect;
@@ -100,9 +101,8 @@ public final class ServerCluster
   public static Capabilities capabilities(Program program, Set<Feature> features) {
     Capabilities all =
         SimCluster.capabilities(features)
-            .probed(
-                Set.of(Capability.DAMAGE_FILES, Capability.SHIFT_CLOCK),
-                Optional.of("this needs processes or containers"));
+            .with(Capability.SHIFT_CLOCK)
+            .probed(Capability.DAMAGE_FILES, Optional.of("this needs processes or containers"));
     for (Capability admin :
         List.of(
             Capability.CHANGE_MEMBERS, Capability.TRANSFER_LEADERSHIP, Capability.TAKE_SNAPSHOTS)) {
@@ -202,12 +202,13 @@ public final class ServerCluster
   @Override
   public void setConditions(NodeId id, NodeConditions conditions) throws IOException {
     conditions.require(capabilities);
+    NodeConditions ofHardware = conditions.with(WallClock.ACCURATE);
     // If the driver can stall threads, the timers of the kernel and of the gateway keep running.
     hardware.setConditions(
         id,
         capabilities.has(Capability.STALL_THREADS)
-            ? conditions.with(NodeConditions.Timers.drifting(conditions.timers().driftMillionths()))
-            : conditions);
+            ? ofHardware.with(NodeConditions.Timers.drifting(conditions.timers().driftMillionths()))
+            : ofHardware);
     member(id).conditions = conditions;
     member(id).applyStall();
   }
@@ -442,7 +443,8 @@ public final class ServerCluster
               afterStep.accept(() -> logCrash(line));
             }
           },
-          code -> afterStep.accept(() -> exit(code)));
+          code -> afterStep.accept(() -> exit(code)),
+          () -> conditions.clock());
     }
 
     private Placement placement() {

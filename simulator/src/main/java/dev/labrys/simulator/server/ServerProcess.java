@@ -121,4 +121,9 @@ public interface ServerProcess {
   default void stall(NodeConditions.Stall stall) {
     throw new UnsupportedOperationException("this driver can't stall threads");
   }
+
+  /// Sets how far the wall clock of the server is ahead.
+  default void setWallOffset(long nanos) {
+    machine().clock().setWallOffset(nanos);
+  }
 }

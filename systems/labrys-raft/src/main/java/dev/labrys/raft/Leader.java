@@ -36,6 +36,10 @@ final class Leader implements Role {
   private long round;
 
   private long heartbeatDeadline;
+
+  /// The time by which the disk must have persisted another entry, if any is waiting for it.
+  private long diskDeadline = Server.NEVER;
+
   private boolean isHeartbeatDue = true;
   private @Nullable Transfer transfer;
 
@@ -82,7 +86,7 @@ final class Leader implements Role {
     if (server.now() < heartbeatDeadline) {
       return this;
     }
-    if (server.options.hasCheckQuorum() && !isQuorumActive()) {
+    if (server.options.hasCheckQuorum() && (!isQuorumActive() || server.now() >= diskDeadline)) {
       return stepDown();
     }
     heartbeatDeadline = server.now() + server.options.heartbeatNanos();
@@ -240,6 +244,7 @@ final class Leader implements Role {
   public Role onPersisted(Persist write) {
     if (!write.entries().isEmpty() && write.entries().getLast().term() == server.term()) {
       selfMatchIndex = Math.max(selfMatchIndex, write.entries().getLast().index());
+      diskDeadline = Server.NEVER;
       return advanceCommit();
     }
     return this;
@@ -335,6 +340,11 @@ final class Leader implements Role {
 
   @Override
   public void finish() {
+    // A leader with a stalled disk can't apply anything, but its heartbeats would prevent an
+    // election.
+    if (server.log.last().term() == server.term() && server.log.lastIndex() > selfMatchIndex) {
+      diskDeadline = Math.min(diskDeadline, server.now() + 2 * server.options.electionMaxNanos());
+    }
     long previousRound = round;
     boolean isBroadcast = isHeartbeatDue || reads.needsRound();
     for (Progress peer : peers.all()) {

@@ -19,8 +19,8 @@ import java.util.Optional;
 
 /// A disk for one node: an ext4 file system on a loop device of its host. Requires root there.
 ///
-/// It can fill up and lose unsynced data without affecting the host. Faults fail if the
-/// disk is no longer mounted. The lease of the host unmounts it if the runner dies.
+/// It can fill up and lose unsynced data without affecting the host. Faults fail if the disk is no
+/// longer mounted. The lease of the host unmounts it if the runner dies.
 final class LoopDisk {
   private static final Script DISK = Script.of(LoopDisk.class, "disk.sh");
   private static final Duration TIMEOUT = Duration.ofSeconds(30);

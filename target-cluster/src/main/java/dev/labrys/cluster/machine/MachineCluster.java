@@ -303,8 +303,8 @@ public abstract class MachineCluster<N extends MachineNode>
   }
 
   @Override
-  public void onIdleDisk(Consumer<NodeId> listener) {
-    machine.onIdleDisk(listener);
+  public void onTracedFaultEnd(BiConsumer<NodeId, Boolean> listener) {
+    machine.onTracedFaultEnd(listener);
   }
 
   @Override

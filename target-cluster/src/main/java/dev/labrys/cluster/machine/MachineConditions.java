@@ -59,7 +59,7 @@ public final class MachineConditions implements Closeable {
   private final List<HostLease> leases;
   private volatile BiConsumer<NodeId, FaultEffect> onDamage = (_, _) -> {};
   private volatile Consumer<NodeId> onRepair = _ -> {};
-  private volatile Consumer<NodeId> onIdleDisk = _ -> {};
+  private volatile BiConsumer<NodeId, Boolean> onTracedFaultEnd = (_, _) -> {};
 
   /// Prepares fault injection for a new cluster, without the provisions that its hosts do not
   /// support. This takes over the leases of `homes`.
@@ -194,7 +194,8 @@ public final class MachineConditions implements Closeable {
     }
   }
 
-  /// Sets the conditions of a node in any state. Those of its process are applied once it is running.
+  /// Sets the conditions of a node in any state. Those of its process are applied once it is
+  /// running.
   void set(NodeId node, NodeConditions conditions) throws IOException {
     NodeConditions before =
         Objects.requireNonNullElse(desired.put(node, conditions), NodeConditions.DEFAULT);
@@ -205,10 +206,12 @@ public final class MachineConditions implements Closeable {
       disks.get().setFull(node, conditions.disk() == NodeConditions.Disk.FULL);
     }
     applyPending(node);
-    if (Tracer.Request.of(before).affectsDisk()
-        && !Tracer.Request.of(conditions).affectsDisk()
-        && !tracer(node).takeDiskEffect()) {
-      onIdleDisk.accept(node);
+    Tracer.Request old = Tracer.Request.of(before);
+    Tracer.Request next = Tracer.Request.of(conditions);
+    if (old.affectsDisk() && !next.affectsDisk()) {
+      onTracedFaultEnd.accept(node, tracer(node).takeDiskEffect());
+    } else if (old.affectsClocks() && !next.affectsClocks() && !tracerPrograms.isEmpty()) {
+      onTracedFaultEnd.accept(node, tracer(node).hasAffectedClock());
     }
   }
 
@@ -273,8 +276,8 @@ public final class MachineConditions implements Closeable {
     onRepair = listener;
   }
 
-  void onIdleDisk(Consumer<NodeId> listener) {
-    onIdleDisk = listener;
+  void onTracedFaultEnd(BiConsumer<NodeId, Boolean> listener) {
+    onTracedFaultEnd = listener;
   }
 
   public void remark(String text) {

@@ -63,7 +63,8 @@ public final class ProcessCommands {
     return SCRIPT.command("in_container", id);
   }
 
-  /// Returns the command that tries the [TracerProgram] on its input, in a temporary file in `folder`.
+  /// Returns the command that tries the [TracerProgram] on its input, in a temporary file in
+  /// `folder`.
   static List<String> probeTracer(Path folder) {
     return SCRIPT.command("probe_tracer", folder);
   }

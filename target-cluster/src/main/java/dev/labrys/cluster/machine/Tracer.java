@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Skews the clocks of one node, and makes its disk slow or failing, without its help.
 ///
-/// A process traces the node's system calls, but only while such a fault is in force. The kernel heals the faults
-/// if that process dies. See `docs/background/tracer.md`.
+/// A process traces the node's system calls, but only while such a fault is in force. The kernel
+/// heals the faults if that process dies. See `docs/background/tracer.md`.
 final class Tracer implements Closeable {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration CLOCK_TIMEOUT = Duration.ofSeconds(5);
@@ -49,6 +49,10 @@ final class Tracer implements Closeable {
           all.disk() == NodeConditions.Disk.FULL ? NodeConditions.Disk.HEALTHY : all.disk());
     }
 
+    boolean affectsClocks() {
+      return !clock.equals(WallClock.ACCURATE) || timerDriftMillionths != 0;
+    }
+
     boolean affectsDisk() {
       return syncDelayNanos != 0 || disk != NodeConditions.Disk.HEALTHY;
     }
@@ -81,7 +85,8 @@ final class Tracer implements Closeable {
 
   /// Applies a request to the node, which must be running, also if that has restarted.
   ///
-  /// @throws IOException if the faults have no effect, or the tracer had to give up the earlier ones
+  /// @throws IOException if the faults have no effect, or the tracer had to give up the earlier
+  ///   ones
   synchronized void apply(Request next) throws IOException {
     if (next.equals(Request.NONE) || (process != null && !process.isAlive())) {
       close();
@@ -106,12 +111,18 @@ final class Tracer implements Closeable {
     }
   }
 
-  /// Returns whether a call to the disk was delayed or has failed, since the last time that this was asked.
+  /// Returns whether a call to the disk was delayed or has failed, since the last time that this
+  /// was asked.
   synchronized boolean takeDiskEffect() throws IOException {
     readOutput();
     boolean result = hasAffectedDisk;
     hasAffectedDisk = false;
     return result;
+  }
+
+  /// Returns whether the node has ever been seen to read a skewed clock.
+  synchronized boolean hasAffectedClock() {
+    return hasAffectedClock;
   }
 
   private void await(Duration timeout, BooleanSupplier condition, String problem)

@@ -36,7 +36,8 @@ public final class TracerProgram {
     this.needsRoot = needsRoot;
   }
 
-  /// Copies the program into a directory of the release archive, provided that it can be built here.
+  /// Copies the program into a directory of the release archive, provided that it can be built
+  /// here.
   public static void main(String[] arguments) throws IOException {
     Path folder = Files.createDirectories(Path.of(arguments[0]));
     try {
@@ -46,7 +47,8 @@ public final class TracerProgram {
     }
   }
 
-  /// Finds a way to trace the nodes of a home, as their owner or else as root. This leaves nothing on the host.
+  /// Finds a way to trace the nodes of a home, as their owner or else as root. This leaves nothing
+  /// on the host.
   ///
   /// @throws IOException if there is none
   static TracerProgram probe(NodeHome home) throws IOException {

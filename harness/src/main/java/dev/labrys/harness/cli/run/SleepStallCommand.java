@@ -14,8 +14,10 @@ import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.Listing;
+import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.StallPage;
+import dev.labrys.harness.repro.DeposingDelay;
 import dev.labrys.harness.repro.Fix;
 import dev.labrys.harness.repro.StallAnswer;
 import dev.labrys.harness.repro.StallOutcome;
@@ -37,6 +39,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -85,6 +88,11 @@ public final class SleepStallCommand implements Callable<Integer> {
   private final List<StallRun> runs = new ArrayList<>();
   private final List<StallRun> stalls = new ArrayList<>();
   private final List<StallPage.Case> fixes = new ArrayList<>();
+
+  /// The result of the search for the shortest delay, and the violations of its run.
+  private String delay = "";
+
+  private List<String> searchViolations = List.of();
   private volatile boolean isInterrupted;
 
   @Parameters(arity = "0..1", paramLabel = "SYSTEM", description = ClusterArguments.SYSTEM)
@@ -209,15 +217,48 @@ public final class SleepStallCommand implements Callable<Integer> {
         length == null
             ? Collections.max(List.of(twoTimeouts, SleepStall.ORIGINAL_LENGTH))
             : length);
+    if (stalls.stream().anyMatch(run -> run.stall().cause() == Cause.LATE_TIMERS)) {
+      searchDelay(cluster);
+    }
+  }
+
+  private void searchDelay(ClusterPlan cluster) throws IOException {
+    Experiment experiment = DeposingDelay.experiment(cluster);
+    RunReport search;
+    Run run =
+        Run.of(
+                experiment,
+                RunFolder.create(terminal.folder(out), experiment.name(), Instant.now()),
+                drivers)
+            .stoppingWhen(() -> isInterrupted);
+    try (Closeable _ =
+        new CampaignScreen(terminal)
+            .show(() -> "searching for the shortest delay that deposes the leader")) {
+      search = run.perform();
+    }
+    OptionalLong worst =
+        cluster.deployment().has(Guarantee.VIRTUAL_TIME)
+            ? OptionalLong.empty()
+            : Stream.concat(Stream.of(search), runs.stream().map(StallRun::report))
+                .mapToLong(report -> report.stalls().longestNanos())
+                .max();
+    delay = DeposingDelay.describe(run.result().record().events(), worst) + "\n";
+    searchViolations =
+        search.violations().stream()
+            .map(violation ->
+                "INVALID  %s\n  report  %s\n"
+                    .formatted(violation.describe(), terminal.displayPath(run.folder().report())))
+            .toList();
   }
 
   /// Prints the answer, any other violations, and the path of the page.
   private ExitCode conclude(Path summary, RunIndex index) throws IOException {
-    StallAnswer answer = StallAnswer.of(stalls);
+    StallAnswer answer = StallAnswer.of(stalls).with(delay);
     terminal.say(
         "%s\n%s"
             .formatted(answer.verdict().toUpperCase(Locale.ROOT), answer.explanation().indent(2)));
     boolean hasBugs = printBugs();
+    searchViolations.forEach(terminal::say);
     List<StallRun> buggy = runs.stream().filter(run -> !run.bugs().isEmpty()).toList();
     StallAnswer shown = hasBugs ? answer.after(buggy.getFirst().bugs().getFirst()) : answer;
     // Other commands default to the first of these runs.
@@ -232,7 +273,7 @@ public final class SleepStallCommand implements Callable<Integer> {
     } catch (IOException e) {
       terminal.warn("labrys: the report could not be saved: %s%n".formatted(e));
     }
-    if (hasBugs) {
+    if (hasBugs || !searchViolations.isEmpty()) {
       return ExitCode.VIOLATION;
     }
     return answer.status() == Status.INVALID ? ExitCode.SUCCESS : ExitCode.of(answer.status());

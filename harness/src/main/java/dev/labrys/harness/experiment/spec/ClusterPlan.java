@@ -302,11 +302,17 @@ public record ClusterPlan(
         Math.max(TimeUnit.SECONDS.toNanos(2), electionNanos),
         electionTimeout(),
         recovery,
-        fault ->
-            canLoseNode()
-                && fault.avoids(notTolerated())
-                && lasts(fault)
-                && isPossible.test(fault));
+        fault -> canLoseNode() && tolerates(fault) && lasts(fault) && isPossible.test(fault));
+  }
+
+  /// Returns whether the system is meant to survive a fault. The timers of a real node are stalled
+  /// by pausing its monotonic clock, which also extends its leases.
+  public boolean tolerates(Fault fault) {
+    Set<Hazard> hazards = notTolerated();
+    return fault.avoids(hazards)
+        && !(fault.kind() == FaultKind.STALL_TIMERS
+            && hazards.contains(Hazard.CLOCK)
+            && !deployment.has(Guarantee.VIRTUAL_TIME));
   }
 
   private boolean canLoseNode() {

@@ -13,6 +13,7 @@ import dev.labrys.workload.Workloads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// The configuration of a run. Simulated runs of equal experiments produce identical histories.
@@ -103,7 +104,13 @@ public record Experiment(
   /// The faults of a run.
   ///
   /// @param recovery the time within which a healthy majority must make progress
-  public record NemesisPlan(Plan plan, Duration recovery, List<Demand> demands) {
+  /// @param maxOutage the user's own limit on any outage, even outside the rule of liveness
+  public record NemesisPlan(
+      Plan plan, Duration recovery, List<Demand> demands, Optional<Duration> maxOutage) {
+    public NemesisPlan(Plan plan, Duration recovery, List<Demand> demands) {
+      this(plan, recovery, demands, Optional.empty());
+    }
+
     public NemesisPlan(Plan plan, Duration recovery, Demand... demands) {
       this(plan, recovery, List.of(demands));
     }
@@ -116,7 +123,10 @@ public record Experiment(
     /// Returns a copy with another plan, without the demands that concern the current plan.
     NemesisPlan with(Plan other) {
       return new NemesisPlan(
-          other, recovery, demands.stream().filter(Demand.IDLE_PERIODS::equals).toList());
+          other,
+          recovery,
+          demands.stream().filter(Demand.IDLE_PERIODS::equals).toList(),
+          maxOutage);
     }
 
     /// Returns whether there are any faults.

@@ -150,14 +150,22 @@ public record ExperimentFile(
       String faults,
       long recoveryNanos,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          List<Experiment.Demand> demands) {
+          List<Experiment.Demand> demands,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Long> maxOutageNanos) {
     static Nemesis of(Experiment.NemesisPlan nemesis) {
-      return new Nemesis(nemesis.plan().text(), nemesis.recovery().toNanos(), nemesis.demands());
+      return new Nemesis(
+          nemesis.plan().text(),
+          nemesis.recovery().toNanos(),
+          nemesis.demands(),
+          nemesis.maxOutage().map(Duration::toNanos));
     }
 
     Experiment.NemesisPlan plan() {
       return new Experiment.NemesisPlan(
-          Plan.parse(faults), Duration.ofNanos(recoveryNanos), demands);
+          Plan.parse(faults),
+          Duration.ofNanos(recoveryNanos),
+          demands,
+          maxOutageNanos.map(Duration::ofNanos));
     }
   }
 

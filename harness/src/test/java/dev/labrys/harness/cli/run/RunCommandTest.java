@@ -347,7 +347,7 @@ final class RunCommandTest {
 
     assertThat(result.exitCode()).isZero();
     assertThat(result.out().lines().map(line -> line.split(" ", 2)[0]))
-        .contains("java", "ports", "disk", "clock", "engine", "clocks", "disks", "packets", "ssh");
+        .contains("java", "ports", "disk", "clock", "engine", "tracing", "disks", "packets", "ssh");
   }
 
   @Test

@@ -81,7 +81,9 @@ final class SleepStallCommandTest {
             folder, "repro", "sleep-stall", "labrys-raft", "--deploy", "simulation");
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isZero();
-    assertThat(result.out()).contains("\ncommitted: ", "\nNOT AFFECTED");
+    assertThat(result.out())
+        .contains("\ncommitted: ", "\nNOT AFFECTED")
+        .containsPattern("A timer that is 0.\\d\\d s late deposes the leader");
     assertThat(CommandLineResult.in(folder, "check").err())
         .contains("sleep-stall, from the latest test");
   }

@@ -433,10 +433,10 @@ final class SystemFileTest {
   @Test
   void conditionsDependOnSettingsAndDeployment() throws IOException {
     SystemUnderTest system =
-        system(STORE + "tolerates: [clock-skew: {reads: [log, quorum], deploy: processes}]\n");
+        system(STORE + "tolerates: [stalled-disks: {reads: [log, quorum], deploy: processes}]\n");
 
     assertThat(system.tolerances(Deployment.PROCESSES, Settings.NONE))
-        .containsExactly(Tolerance.CLOCK_SKEW);
+        .containsExactly(Tolerance.STALLED_DISKS);
     assertThat(system.tolerances(Deployment.CONTAINERS, Settings.NONE)).isEmpty();
     assertThat(system.tolerances(Deployment.PROCESSES, Settings.of("reads=lease"))).isEmpty();
   }

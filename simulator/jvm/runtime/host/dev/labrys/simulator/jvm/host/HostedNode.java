@@ -1,4 +1,5 @@
 package dev.labrys.simulator.jvm.host;
+import java.nio.ByteBuffer;
 
 import static dev.labrys.simulator.NodeDevices.LOOKAHEAD_NANOS;
 
@@ -67,7 +68,8 @@ final class HostedNode implements Node, Hardware {
       case Input.Stop _ -> machine.kill();
       case Input.Message(int from, byte[] packet) -> machine.network.receive(from, packet);
       case Input.Synced sync -> devices.complete(sync);
-      case Input.Timer _ -> timerNanos = Clock.NEVER;
+      case Input.Request request -> machine.clock.setWallOffset(ByteBuffer.wrap(request.data()).getLong());
+case Input.Timer _ -> timerNanos = Clock.NEVER;
       default -> throw new IllegalArgumentException("unexpected input " + input);
     }
     if (!(input instanceof Input.Stop)) {

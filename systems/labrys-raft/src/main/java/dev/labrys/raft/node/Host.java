@@ -109,15 +109,13 @@ final class Host {
       heldBack.clear();
       long due = Math.max(deadline, stallEnd);
       Runnable first =
-          due == Long.MAX_VALUE
-              ? tasks.take()
-              : tasks.poll(due - System.nanoTime(), TimeUnit.NANOSECONDS);
+          due == Long.MAX_VALUE ? tasks.take() : tasks.poll(due - now(), TimeUnit.NANOSECONDS);
       if (first != null) {
         List<Runnable> batch = new ArrayList<>(List.of(first));
         tasks.drainTo(batch);
         batch.forEach(Runnable::run);
       }
-      fireTimerIfDue(System.nanoTime());
+      fireTimerIfDue(now());
     }
   }
 
@@ -147,7 +145,7 @@ final class Host {
   }
 
   void stallTimer(long nanos) {
-    tasks.add(() -> stallEnd = System.nanoTime() + nanos);
+    tasks.add(() -> stallEnd = now() + nanos);
   }
 
   private void fireTimerIfDue(long now) {
@@ -161,8 +159,14 @@ final class Host {
     }
   }
 
+  private long now() {
+    return options.usesWallClock()
+        ? TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis())
+        : System.nanoTime();
+  }
+
   private void step(Input input) {
-    long now = System.nanoTime();
+    long now = now();
     node.step(now, input, output -> perform(output, now));
     events.endStep();
   }

@@ -23,6 +23,7 @@ record NodeOptions(
     InetSocketAddress listenPeer,
     InetSocketAddress listenClient,
     Optional<Path> events,
+    boolean usesWallClock,
     RaftSetup setup) {
   private static final String ANY_PORT = "127.0.0.1:0";
   private static final List<String> NAMES =
@@ -35,6 +36,7 @@ record NodeOptions(
           "--listen-peer",
           "--listen-client",
           "--events",
+          "--clock",
           "--set");
 
   /// Parses name-value pairs.
@@ -80,6 +82,7 @@ record NodeOptions(
         address(values.getOrDefault("--listen-peer", ANY_PORT)),
         address(values.getOrDefault("--listen-client", ANY_PORT)),
         Optional.ofNullable(values.get("--events")).map(Path::of),
+        "wall".equals(values.get("--clock")),
         RaftSetup.parse(settings));
   }
 

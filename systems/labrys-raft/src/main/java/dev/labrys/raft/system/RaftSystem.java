@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 public record RaftSystem() implements InProcessFactory {
   private static final String NAME = "labrys-raft";
   private static final String EVENTS = "report-events";
+  private static final String CLOCK = "timer-clock";
 
   /// A planted bug may select lease reads, which no correct Raft could keep safe under clock skew.
   /// The other options that it overrides don't change what the system claims to tolerate.
@@ -34,8 +35,10 @@ public record RaftSystem() implements InProcessFactory {
       return RaftProgram.running(NAME, settings.keyPrefix());
     }
     List<String> options =
-        settings.options().without(EVENTS).assignments().stream()
-            .flatMap(option -> Stream.of("--set", option))
+        Stream.concat(
+                settings.options().without(EVENTS).without(CLOCK).assignments().stream()
+                    .flatMap(option -> Stream.of("--set", option)),
+                Stream.of("--clock", settings.options().text(CLOCK)))
             .toList();
     // Concurrent runs may reuse each other's ports, so each cluster gets a unique name.
     String unique = NAME + "-" + RunTag.next().text();
@@ -59,7 +62,7 @@ public record RaftSystem() implements InProcessFactory {
 
   private static RaftSetup setup(Settings settings) {
     try {
-      return RaftSetup.parse(settings.without(EVENTS).assignments());
+      return RaftSetup.parse(settings.without(EVENTS).without(CLOCK).assignments());
     } catch (IllegalArgumentException e) {
       throw new InvalidInputException(e);
     }

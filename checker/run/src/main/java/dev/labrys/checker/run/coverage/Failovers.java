@@ -6,6 +6,7 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Groups;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
+import dev.labrys.history.record.Setup;
 import dev.labrys.history.record.Timed;
 import dev.labrys.history.record.Topology;
 import java.util.ArrayList;
@@ -33,6 +34,12 @@ public final class Failovers {
   Failovers(RunEvents events) {
     this.events = events;
     this.terms = Coverage.termsWithLeader(events);
+  }
+
+  /// Returns whether the run has yet to test a failover that its faults are meant to cause.
+  public static boolean isMissing(RunEvents events) {
+    return events.setup().faultSource() == Setup.FaultSource.NEMESIS
+        && new Failovers(events).haveLeadersStayed();
   }
 
   /// Returns whether leaders are known, and none has changed.

@@ -202,10 +202,7 @@ public final class FaultCoverage {
         && areDataDirectoriesEmpty) {
       return Effect.NO_DATA;
     }
-    if (fault.has(FaultEffect.FAILS_WRITES, FaultEffect.DELAYS_WRITES)
-        && nodes.stream().allMatch(node -> wasIdle(node, fault))) {
-      return Effect.NONE;
-    }
+
     if (fault.has(FaultEffect.MAY_RESTART_PROCESS)) {
       return verifiedIf(nodes.stream().anyMatch(node -> events.hasFired(fault, node)));
     }
@@ -216,7 +213,7 @@ public final class FaultCoverage {
       return effectOnLinks(fault);
     }
     if (states.isEmpty() || !fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS)) {
-      return Effect.UNOBSERVED;
+      return tracedEffect(fault);
     }
     NodeState expected =
         fault.has(FaultEffect.STOPS_PROCESS) ? NodeState.STOPPED : NodeState.PAUSED;
@@ -231,12 +228,17 @@ public final class FaultCoverage {
                 && kill.nanos() <= stop.activeNanos());
   }
 
-  private boolean wasIdle(String node, RecordedFault fault) {
-    return events.all(Entry.DiskWasIdle.class).stream()
-        .anyMatch(idle ->
-            idle.entry().node().equals(node)
-                && fault.healingNanos() <= idle.nanos()
-                && idle.nanos() <= fault.healedNanos());
+  /// Returns what the tracers of its nodes have seen of a fault, if it had any.
+  private Effect tracedEffect(RecordedFault fault) {
+    return events.all(Entry.TracedFaultEnded.class).stream()
+        .filter(end ->
+            fault.targets(end.entry().node())
+                && fault.healingNanos() <= end.nanos()
+                && end.nanos() <= fault.healedNanos())
+        .map(end -> end.entry().wasNoticed())
+        .reduce(Boolean::logicalOr)
+        .map(FaultCoverage::verifiedIf)
+        .orElse(Effect.UNOBSERVED);
   }
 
   private Effect effectOnLinks(RecordedFault fault) {

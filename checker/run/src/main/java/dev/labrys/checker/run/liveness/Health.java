@@ -49,6 +49,11 @@ import java.util.stream.Collectors;
 /// with all three nodes before 2.0 s and after 9.1 s. A slow disk at n3 would leave no window in
 /// between, because n3 could stay the leader and hold up the others.
 ///
+/// A system that tolerates partial partitions needs no silence from the other nodes, as long as
+/// each node that could still gather a majority has one over healthy links. Any of those may lead,
+/// so the core shrinks to the nodes that reach them all. A chain or a star has no connected
+/// majority, and is never a window.
+///
 /// In a cluster with several [groups][Topology], each needs its own quorum instead of the majority.
 public final class Health {
   /// Defines which faults are too mild to end a window: delays of up to the election timeout
@@ -244,12 +249,17 @@ public final class Health {
     // A fault takes time to come into force and to be healed. Clients, for example, return one by
     // one.
     changes.addAll(List.of(fault.startNanos(), fault.activeNanos(), fault.healingNanos()));
+    if (fault.has(FaultEffect.SHIFTS_CLOCK)) {
+      changes.add(fault.healedNanos());
+      return;
+    }
     add(
         State.IMPAIRED,
         parts,
         fault.startNanos(),
         fault.healedNanos() == NEVER ? NEVER : fault.healedNanos() + what.delayNanos());
-    if (fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS, FaultEffect.CUTS_LINKS)) {
+    if (fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS, FaultEffect.CUTS_LINKS)
+        || (fault.has(FaultEffect.STALLS_WRITES) && setup.promises(Tolerance.STALLED_DISKS))) {
       add(State.SILENT, parts, fault.activeNanos(), fault.healingNanos());
     }
     // By making a fault permanent, a plan declares that the other nodes must tolerate it.
@@ -372,27 +382,91 @@ public final class Health {
     }
 
     Optional<Window> window(long toNanos, List<Topology.Group> needed) {
+      Predicate<Set<String>> isQuorum =
+          part -> needed.stream().allMatch(each -> hasQuorum(each, part));
       return setup.nodes().stream()
           .map(this::healthyPeers)
-          .filter(part ->
-              isUndisturbed(part) && needed.stream().allMatch(each -> hasQuorum(each, part)))
+          .filter(part -> isUndisturbed(part) && isQuorum.test(part))
           .findFirst()
-          .map(part ->
-              new Window(
-                  fromNanos,
-                  toNanos,
-                  select(node -> part.contains(node) && !is(State.MAYBE_REMOVED, node)),
-                  part.size() == setup.nodes().size(),
-                  !withoutClients.containsAll(part)
-                      && part.stream().noneMatch(node -> is(State.IMPAIRED, "clients>" + node))))
+          .map(part -> window(toNanos, part, part))
+          .or(() -> partitionedWindow(toNanos, needed, isQuorum))
           .filter(window -> window.hasClients() || setup.promises(Tolerance.IDLE_PERIODS));
     }
 
+    private Window window(long toNanos, Set<String> core, Set<String> leaders) {
+      Set<String> serving = core.isEmpty() ? leaders : core;
+      return new Window(
+          fromNanos,
+          toNanos,
+          members(core),
+          members(leaders),
+          core.size() == setup.nodes().size(),
+          (core.isEmpty()
+                  ? Collections.disjoint(withoutClients, leaders)
+                  : !withoutClients.containsAll(core))
+              && serving.stream().noneMatch(node -> is(State.IMPAIRED, "clients>" + node)));
+    }
+
+    private SortedSet<String> members(Set<String> nodes) {
+      return select(node -> nodes.contains(node) && !is(State.MAYBE_REMOVED, node));
+    }
+
+    /// Returns the window in which other nodes may be heard. While the membership is in doubt, so
+    /// are the possible leaders.
+    private Optional<Window> partitionedWindow(
+        long toNanos, List<Topology.Group> needed, Predicate<Set<String>> isQuorum) {
+      if (!setup.promises(Tolerance.PARTIAL_PARTITIONS) || parts.containsKey(State.MAYBE_NO_VOTE)) {
+        return Optional.empty();
+      }
+      Set<String> leaders =
+          select(node ->
+              !is(State.SILENT, node)
+                  && needed.stream()
+                      .anyMatch(group -> hasQuorum(group, peers(node, State.SILENT))));
+      Set<String> healthy = select(node -> !is(State.IMPAIRED, node));
+      if (!healthy.containsAll(leaders)
+          || !leaders.stream().map(this::healthyPeers).allMatch(isQuorum)
+          || !hasConnectedQuorum(Set.of(), healthy, isQuorum)) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          window(
+              toNanos,
+              select(node -> healthy.contains(node) && healthyPeers(node).containsAll(leaders)),
+              leaders));
+    }
+
+    /// Returns whether some of the `candidates`, which all reach the `chosen` nodes, complete them
+    /// to a fully connected quorum.
+    private boolean hasConnectedQuorum(
+        Set<String> chosen, Set<String> candidates, Predicate<Set<String>> isQuorum) {
+      if (!isQuorum.test(select(node -> chosen.contains(node) || candidates.contains(node)))) {
+        return false;
+      }
+      if (candidates.isEmpty()) {
+        return true;
+      }
+      String next = candidates.iterator().next();
+      Set<String> peers = healthyPeers(next);
+      Set<String> rest = select(node -> candidates.contains(node) && !node.equals(next));
+      return hasConnectedQuorum(
+              select(node -> chosen.contains(node) || node.equals(next)),
+              select(node -> rest.contains(node) && peers.contains(node)),
+              isQuorum)
+          || hasConnectedQuorum(chosen, rest, isQuorum);
+    }
+
     private Set<String> healthyPeers(String node) {
+      return peers(node, State.IMPAIRED);
+    }
+
+    /// Returns the nodes that are not in a state, and whose links to and from `node` are not
+    /// either.
+    private Set<String> peers(String node, State excluded) {
       return select(peer ->
-          !is(State.IMPAIRED, peer)
-              && !is(State.IMPAIRED, node + ">" + peer)
-              && !is(State.IMPAIRED, peer + ">" + node));
+          !is(excluded, peer)
+              && !is(excluded, node + ">" + peer)
+              && !is(excluded, peer + ">" + node));
     }
 
     /// Returns whether the nodes of `part` are connected, and the other nodes can't disturb them.

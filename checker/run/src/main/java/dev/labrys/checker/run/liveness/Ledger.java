@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /// ended, and entries in the order of their times.
 final class Ledger {
   /// The election timeouts after which a leader has lasted.
-  private static final int STABLE_ELECTIONS = 4;
+  static final int STABLE_ELECTIONS = 4;
 
   private final RunEvents events;
   private final Setup setup;
@@ -85,7 +85,9 @@ final class Ledger {
     window.core().stream().filter(events::hasReportedStatus).forEach(group(Groups.MAIN)::replica);
     if (window.hasClients()) {
       senders.entrySet().stream()
-          .filter(kind -> kind.getValue().stream().anyMatch(this::isEntitled))
+          .filter(kind ->
+              kind.getValue().stream().anyMatch(this::isEntitled)
+                  || (window.core().isEmpty() && kind.getValue().containsAll(window.leaders())))
           .map(Map.Entry::getKey)
           .sorted()
           .map(Obligation::of)
@@ -146,7 +148,11 @@ final class Ledger {
     }
     // The writes of clients at removed nodes count, or a stuck membership change would hide an
     // outage.
-    if (request.isOk() ? !isTrivial : isEntitled || (window.isWhole() && kind == Kind.WRITE)) {
+    if (request.isOk()
+        ? !isTrivial
+        : isEntitled
+            || (window.isWhole() && kind == Kind.WRITE)
+            || (window.core().isEmpty() && window.leaders().contains(node))) {
       attempt(Obligation.of(kind), request, request.isOk());
     }
     boolean isMet = request.isOk() || request.reason() == FailureReason.REDIRECTED;
@@ -238,7 +244,7 @@ final class Ledger {
         groups.values().forEach(group -> group.claimants.remove(poll.node()));
         events.groups().split(nanos, poll).forEach((name, own) -> onPoll(nanos, name, own));
       }
-      case Entry.RoleChanged role when role.isLeader() && window.core().contains(role.node()) ->
+      case Entry.RoleChanged role when role.isLeader() && window.leaders().contains(role.node()) ->
           group(Groups.MAIN).onLeader(nanos, role.term());
       case Entry.AdminRequest request
           when window.isWhole() && window.hasClients() && isJudged.test(Groups.MAIN) ->
@@ -254,11 +260,15 @@ final class Ledger {
     }
     Group group = group(name);
     // A healthy node may still lead while it is being removed.
-    if (!group.isMain() && (isInCore || window.isWhole())) {
+    if (!group.isMain() && (window.leaders().contains(poll.node()) || window.isWhole())) {
       group.onClaim(nanos, poll);
     }
     if (isInCore) {
       group.onPoll(nanos, poll);
+    } else if (window.leaders().contains(poll.node())) {
+      poll.status()
+          .filter(NodeStatus::isLeader)
+          .ifPresent(status -> group.onLeader(nanos, status.term()));
     }
   }
 

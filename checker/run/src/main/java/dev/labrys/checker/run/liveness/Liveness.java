@@ -7,11 +7,14 @@ import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.history.Interval;
 import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.Request;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Timed;
+import dev.labrys.history.record.Tolerance;
 import dev.labrys.history.record.Topology;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,8 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// Checks the rule of liveness: while a majority is healthy and connected and the other nodes are
-/// silent, the cluster must meet its obligations within the recovery bound.
+/// Checks the rule of liveness: while a majority is healthy and connected and the other nodes can't
+/// disturb it, the cluster must meet its obligations within the recovery bound.
 ///
 /// A correct cluster may be unavailable during a fault, and a single request may time out by
 /// chance. The check therefore separates three questions:
@@ -114,7 +117,9 @@ public final class Liveness {
           .filter(window -> !windows.contains(window))
           .forEach(window -> judge(new Ledger(events, window, group.name())));
     }
+    windows.forEach(this::checkLeaderStays);
     checkStarts();
+    events.entries(Entry.OutageLimited.class).forEach(this::checkOutages);
     Optional<Window> last = health.windowUntil(events.loadEndNanos());
     if (events.start(Entry.Phase.QUIET).isEmpty()) {
       undecide(
@@ -277,6 +282,104 @@ public final class Liveness {
                     .isPresent()
                 ? "the load had ended"
                 : "the faults had changed");
+  }
+
+  /// Checks the user's own limit, which holds during any fault.
+  private void checkOutages(Entry.OutageLimited limit) {
+    Availability.of(record.history())
+        .outages(
+            events.faults().stream().mapToLong(RecordedFault::startNanos).min().orElse(0),
+            events.loadEndNanos())
+        .stream()
+        .filter(outage -> stalls.calmNanos(outage.fromNanos(), outage.toNanos()) > limit.nanos())
+        .findFirst()
+        .ifPresent(outage -> {
+          String evidence =
+              "the cluster did not serve between %s and %s; its 'max-outage' is %s"
+                  .formatted(
+                      Timed.seconds(outage.fromNanos()),
+                      Timed.seconds(outage.toNanos()),
+                      Timed.seconds(limit.nanos()));
+          violations.putIfAbsent(
+              "recovery",
+              new CheckResult.Violated(
+                  CHECKER,
+                  new Violation(
+                          "recovery",
+                          Violation.Kind.NO_RECOVERY,
+                          List.of(),
+                          outage.toNanos(),
+                          evidence)
+                      .since(outage.fromNanos())));
+        });
+  }
+
+  /// Checks that faulty links do not depose a leader that keeps a healthy majority. Only a
+  /// simulation can tell, because a stall of a real host may cause an election too.
+  private void checkLeaderStays(Window window) {
+    long calmNanos = window.fromNanos() - Ledger.STABLE_ELECTIONS * record.setup().electionNanos();
+    List<RecordedFault> faults =
+        events.faults().stream()
+            .filter(fault -> fault.overlaps(calmNanos, window.toNanos() - 1))
+            .toList();
+    if (!record.setup().has(Guarantee.VIRTUAL_TIME)
+        || !record.setup().promises(Tolerance.PARTIAL_PARTITIONS)
+        || window.isWhole()
+        || !faults.stream()
+            .allMatch(fault ->
+                !fault.fault().links().isEmpty() && fault.startNanos() == window.fromNanos())
+        || health
+            .windows(calmNanos, window.fromNanos(), window.fromNanos() - calmNanos)
+            .isEmpty()) {
+      return;
+    }
+    List<NodePeriod> leaderships = events.leaderships();
+    for (NodePeriod old : leaderships) {
+      if (old.interval().fromNanos() <= calmNanos
+          && old.interval().toNanos() > window.fromNanos()
+          && window.leaders().contains(old.node())) {
+        leaderships.stream()
+            .filter(
+                next -> next.term() > old.term() && next.interval().fromNanos() < window.toNanos())
+            .min(Comparator.comparingLong(NodePeriod::term))
+            .ifPresent(next ->
+                disruptor(old, faults)
+                    .ifPresent(node ->
+                        violations.putIfAbsent("leadership", deposed(old, node, next, window))));
+      }
+    }
+  }
+
+  /// Returns the first node that was seen in a later term than a leader, if a faulty link lies
+  /// between them. An election that begins elsewhere has another cause.
+  private Optional<String> disruptor(NodePeriod leader, List<RecordedFault> faults) {
+    return Timed.since(events.all(Entry.Polled.class), Timed::nanos, leader.interval().fromNanos())
+        .stream()
+        .takeWhile(poll -> poll.nanos() < leader.interval().toNanos())
+        .map(Timed::entry)
+        .filter(poll -> poll.status().filter(status -> status.term() > leader.term()).isPresent())
+        .map(Entry.Polled::node)
+        .findFirst()
+        .filter(node ->
+            faults.stream()
+                .anyMatch(fault -> fault.fault().links().contains(leader.node() + ">" + node)));
+  }
+
+  private static CheckResult deposed(
+      NodePeriod old, String disruptor, NodePeriod next, Window window) {
+    long nanos = next.interval().fromNanos();
+    String evidence =
+        "%s lost its link to the leader %s, and deposed it, although %2$s had healthy links to a majority; %s was elected in term %d at %s"
+            .formatted(disruptor, old.node(), next.node(), next.term(), Timed.seconds(nanos));
+    return new CheckResult.Violated(
+        CHECKER,
+        new Violation(
+                "leadership",
+                Violation.Kind.UNSTABLE_LEADERSHIP,
+                List.of(old.node(), disruptor),
+                nanos,
+                evidence)
+            .since(window.fromNanos()));
   }
 
   /// Checks that a node that promises to answer every request has done so. The history does not

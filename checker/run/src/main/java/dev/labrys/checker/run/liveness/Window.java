@@ -3,22 +3,32 @@ package dev.labrys.checker.run.liveness;
 import java.util.SortedSet;
 
 /// A period in which no fault begins or ends, a majority is healthy and connected, and the other
-/// nodes are silent.
+/// nodes can't disturb it.
 ///
-/// @param core the healthy and connected nodes that are certainly members
+/// @param core the healthy members that have a healthy link to every possible leader; may be empty
+/// @param leaders the nodes that can gather a majority
 /// @param isWhole whether all nodes are healthy and connected, members or not
 /// @param hasClients whether clients can reach the healthy nodes
 public record Window(
-    long fromNanos, long toNanos, SortedSet<String> core, boolean isWhole, boolean hasClients) {
+    long fromNanos,
+    long toNanos,
+    SortedSet<String> core,
+    SortedSet<String> leaders,
+    boolean isWhole,
+    boolean hasClients) {
   public long nanos() {
     return toNanos - fromNanos;
   }
 
   /// Returns a clause such as `while n1 and n2 were healthy and connected`.
   String describe() {
-    return "while %s were healthy and connected%s"
+    return "while %s healthy and connected%s"
         .formatted(
-            isWhole ? "all nodes" : String.join(", ", core).replaceFirst(", (?=[^,]*$)", " and "),
+            isWhole
+                ? "all nodes were"
+                : !core.equals(leaders)
+                    ? "a majority was"
+                    : String.join(", ", core).replaceFirst(", (?=[^,]*$)", " and ") + " were",
             hasClients ? "" : ", and no client could reach them");
   }
 }

@@ -10,6 +10,7 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.FaultPhase;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.Tolerance;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -64,11 +65,12 @@ final class HealthTest {
 
   @ParameterizedTest
   @CsvSource({
-    "n1>%s, CLOCK_SKEW, n2 n3 n4 n5",
-    "%s>n1, CLOCK_SKEW, none",
+    "n1>%s, DOWNGRADES, n2 n3 n4 n5",
+    "%s>n1, DOWNGRADES, none",
     "%s>n1, PARTIAL_PARTITIONS, n2 n3 n4 n5",
-    "n1>n2, PARTIAL_PARTITIONS, none",
-    "clients>%s, CLOCK_SKEW, none",
+    "n1>n2, DOWNGRADES, none",
+    "n1>n2, PARTIAL_PARTITIONS, n3 n4 n5",
+    "clients>%s, DOWNGRADES, none",
     "clients>%s, IDLE_PERIODS, n1 n2 n3 n4 n5"
   })
   void someCutsNeedAPromise(String link, Tolerance promise, String core) {
@@ -135,10 +137,61 @@ final class HealthTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"MEMBERSHIP_CHANGES, n2 n3 n4 n5", "CLOCK_SKEW, none"})
+  @CsvSource({"MEMBERSHIP_CHANGES, n2 n3 n4 n5", "DOWNGRADES, none"})
   void aRemovedNodeIsHarmlessOnlyByPromise(Tolerance promise, String core) {
     run = RunScript.promising(promise);
     run.at(1).inject("n1", FaultEffect.CHANGES_MEMBERSHIP);
+
+    assertThat(coreAt(2)).isEqualTo(core);
+  }
+
+  /// Each pair of digits is a link that remains.
+  @ParameterizedTest
+  @CsvSource({
+    "12 23 24 34, n2 n3 n4",
+    "12 13 23 14 25, n1 n2 n3",
+    "12 13 14 23 24 34 15 25, n1 n2",
+    "12 13 23 34 35 45, n3",
+    "12 23 34 45, none",
+    "12 13 14 15, none"
+  })
+  void theCoreReachesEveryPossibleLeader(String kept, String core) {
+    run = RunScript.promising(Tolerance.PARTIAL_PARTITIONS);
+    List<String> cut = new ArrayList<>();
+    for (int one = 1; one <= 5; one++) {
+      for (int other = one + 1; other <= 5; other++) {
+        if (!kept.contains(one + "" + other)) {
+          cut.addAll(List.of("n%d>n%d".formatted(one, other), "n%d>n%d".formatted(other, one)));
+        }
+      }
+    }
+    run.at(1)
+        .inject(
+            new FaultDescription(
+                "cut", "cut", RunScript.NODES, cut, Set.of(FaultEffect.CUTS_LINKS), 0));
+
+    assertThat(coreAt(2)).isEqualTo(core);
+  }
+
+  @Test
+  void aLeaderWithOnlySlowLinksOwesNothing() {
+    run = RunScript.promising(Tolerance.PARTIAL_PARTITIONS);
+    impair("n1>%s", FaultEffect.DELAYS_MESSAGES, SECOND);
+
+    assertThat(coreAt(2)).isEqualTo("none");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "STALLS_WRITES, STALLED_DISKS, n2 n3 n4 n5",
+    "STALLS_WRITES, PARTIAL_PARTITIONS, none",
+    "FAILS_WRITES, STALLED_DISKS, none",
+    "SHIFTS_CLOCK, DOWNGRADES, n1 n2 n3 n4 n5"
+  })
+  void stalledDisksNeedAPromiseAndWrongClocksNone(
+      FaultEffect effect, Tolerance promise, String core) {
+    run = RunScript.promising(promise);
+    run.at(1).inject("n1", effect);
 
     assertThat(coreAt(2)).isEqualTo(core);
   }

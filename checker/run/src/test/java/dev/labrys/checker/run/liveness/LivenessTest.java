@@ -315,7 +315,7 @@ final class LivenessTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"IDLE_PERIODS, INVALID", "CLOCK_SKEW, VALID"})
+  @CsvSource({"IDLE_PERIODS, INVALID", "DOWNGRADES, VALID"})
   void theLeadersLogIsOwedWithoutClientsOnlyByPromise(Tolerance promise, Status expected) {
     run = RunScript.promising(promise);
     start();
