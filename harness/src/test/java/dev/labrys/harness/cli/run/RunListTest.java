@@ -51,7 +51,7 @@ final class RunListTest {
   void dependsOnTheSystem() {
     List<String> parts = list("etcd");
 
-    assertThat(parts.getFirst()).contains("  kill ", "  reads=");
-    assertThat(parts.getLast()).contains("  clock-jump ", "  stall-timers ");
+    assertThat(parts.getFirst()).contains("  kill ", "  reads=", "  clock-jump ");
+    assertThat(parts.getLast()).contains("  unreliable ", "  snapshot ");
   }
 }

@@ -114,20 +114,25 @@ final class FileFaultsTest {
     }
   }
 
+  private void assertThatRefuses(String fault, String reason) throws IOException {
+    assertThat(driver(fault)).contains("restored the original files");
+    assertThat(three.cluster().log(N2).orElseThrow()).content().contains(reason);
+  }
+
   @Test
   void rejectsAnyBitFlipAndServesOnceRestored() throws IOException {
-    assertThat(driver("corrupt:target=n2,file=log,how=bit-flip"))
-        .contains("checksum mismatch in the log file");
-    assertThat(driver("corrupt:target=n2,file=vote,how=bit-flip"))
-        .contains("checksum mismatch in the vote file");
-    assertThat(driver("corrupt:target=n2,file=snapshot,how=bit-flip"))
-        .contains("checksum mismatch in the snapshot file");
+    assertThatRefuses(
+        "corrupt:target=n2,file=log,how=bit-flip", "checksum mismatch in the log file");
+    assertThatRefuses(
+        "corrupt:target=n2,file=vote,how=bit-flip", "checksum mismatch in the vote file");
+    assertThatRefuses(
+        "corrupt:target=n2,file=snapshot,how=bit-flip", "checksum mismatch in the snapshot file");
   }
 
   @Test
   void rejectsTruncatedFile() throws IOException {
-    assertThat(driver("corrupt:target=n2,file=snapshot,how=truncate"))
-        .contains("the snapshot file has the wrong length");
+    assertThatRefuses(
+        "corrupt:target=n2,file=snapshot,how=truncate", "the snapshot file has the wrong length");
   }
 
   @Test

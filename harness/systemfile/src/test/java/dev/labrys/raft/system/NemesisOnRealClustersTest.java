@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.FaultPhase;
 import dev.labrys.nemesis.Fault;
@@ -79,7 +80,9 @@ final class NemesisOnRealClustersTest {
     isStarted = false;
     folder = parent.resolve(deployment.name());
     proxies = NemesisDriver.proxies();
-    three = RealCluster.start(deployment, folder, NemesisDriver.links(proxies), Set.of());
+    three =
+        RealCluster.start(
+            deployment, folder, NemesisDriver.links(proxies), Set.of(NodeProvision.TRACERS));
     isStarted = true;
     cluster = three.cluster();
     raft = three.raft();

@@ -250,7 +250,7 @@ final class Host {
         + (state.term() + " " + state.commitIndex() + " applied=" + state.applied())
         + (" last=" + entries.lastIndex() + " last-term=" + entries.lastSegment().term())
         + (" snapshot=" + entries.snapshotIndex())
-        + (" clock=" + System.currentTimeMillis())
+        + (" clock=" + System.currentTimeMillis() + " timer=" + now())
         + (" voters=" + (voters.isEmpty() ? "-" : String.join(",", voters)));
   }
 }
