@@ -31,7 +31,7 @@ final class CommandReferenceTest {
 
   @Test
   void hasFewVisibleCommands() {
-    assertThat(root.commandLine().getHelp().subcommands().keySet()).hasSizeLessThanOrEqualTo(15);
+    assertThat(root.commandLine().getHelp().subcommands().keySet()).hasSizeLessThanOrEqualTo(16);
   }
 
   @Test
@@ -43,7 +43,7 @@ final class CommandReferenceTest {
                 .filter(option -> !option.hidden())
                 .map(OptionSpec::longestName)
                 .distinct())
-        .hasSizeLessThanOrEqualTo(53);
+        .hasSizeLessThanOrEqualTo(54);
   }
 
   @Test

@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
       "  labrys survive etcd",
       "",
       "  # Fail if a slow disk stops the writes for more than two seconds",
-      "  labrys survive mystore.yaml --only leader-disk-slow --max-outage 2s"
+      "  labrys survive mystore.yaml --faults leader-disk-slow --max-outage 2s"
     })
 public final class SurviveCommand implements Callable<Integer> {
   private static final String ROW = "  %-20s %-9s %-15s %-9s %-10s %s";
@@ -63,7 +63,7 @@ public final class SurviveCommand implements Callable<Integer> {
   private ClusterArguments clusterOptions = new ClusterArguments();
 
   @Option(
-      names = "--only",
+      names = {"-f", "--faults"},
       split = ",",
       paramLabel = "FAILURE",
       description = "Test only these: ${COMPLETION-CANDIDATES}.")

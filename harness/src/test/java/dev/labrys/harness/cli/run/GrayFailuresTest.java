@@ -37,7 +37,7 @@ final class GrayFailuresTest {
 
   @Test
   void outageWithoutAPromiseIsOnlyReportedUnlessItHasALimit() {
-    String line = "survive --deploy simulation --set check-quorum=false --only leader-deaf";
+    String line = "survive --deploy simulation --set check-quorum=false --faults leader-deaf";
 
     assertThat(labrys(line, ExitCode.SUCCESS).out()).containsPattern("leader-deaf +no +all ");
     assertThat(labrys(line + " --max-outage 2s", ExitCode.VIOLATION).out())
@@ -57,7 +57,7 @@ final class GrayFailuresTest {
 
     CommandLineResult result =
         labrys(
-            "survive claims.yaml --deploy simulation --set %s --only %s"
+            "survive claims.yaml --deploy simulation --set %s --faults %s"
                 .formatted(setting, failure),
             ExitCode.VIOLATION);
 
@@ -67,7 +67,7 @@ final class GrayFailuresTest {
   @Test
   void refusesAFailureThatTheClusterCannotHave() {
     assertThat(
-            labrys("survive --deploy simulation --nodes 3 --only bridge", ExitCode.UNAVAILABLE)
+            labrys("survive --deploy simulation --nodes 3 --faults bridge", ExitCode.UNAVAILABLE)
                 .out())
         .contains("it needs 5 nodes");
   }
