@@ -10,6 +10,7 @@ import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Tactic;
+import dev.labrys.cluster.WallClock;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.nemesis.DesiredState.ProcessState;
@@ -32,7 +33,7 @@ final class FaultEffectsTest {
   @ParameterizedTest
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
-      names = {"COMMAND", "UPGRADE", "DOWNGRADE"})
+      names = {"COMMAND", "UPGRADE", "DOWNGRADE", "FLAP"})
   void declaresTheEffectsOfItsDesiredState(FaultKind kind) throws MissedException {
     TargetResolver targets = new TargetResolver(NODES, new Seed(1).stream("targets"));
     for (Fault fault : variants(kind)) {
@@ -135,6 +136,12 @@ final class FaultEffectsTest {
     }
     if (conditions.disk() != NodeConditions.Disk.HEALTHY) {
       effects.add(FaultEffect.FAILS_WRITES);
+    }
+    if (conditions.disk() == NodeConditions.Disk.STALLED) {
+      effects.add(FaultEffect.STALLS_WRITES);
+    }
+    if (!conditions.clock().equals(WallClock.ACCURATE)) {
+      effects.add(FaultEffect.SHIFTS_CLOCK);
     }
     if (conditions.syncDelayNanos() > 0) {
       effects.add(FaultEffect.DELAYS_WRITES);

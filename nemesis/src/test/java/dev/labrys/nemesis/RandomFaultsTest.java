@@ -30,7 +30,9 @@ final class RandomFaultsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CUT")
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"CUT", "FLAP"})
   void selectsEveryFaultByName(FaultKind kind) {
     RandomFaults faults = one(kind.toString());
 
@@ -53,6 +55,7 @@ final class RandomFaultsTest {
                     FaultKind.UPGRADE,
                     FaultKind.DOWNGRADE,
                     FaultKind.CUT,
+                    FaultKind.FLAP,
                     FaultKind.CRASH,
                     FaultKind.DELAY_CLIENTS,
                     FaultKind.RETIRE,

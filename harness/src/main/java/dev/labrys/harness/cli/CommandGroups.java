@@ -10,7 +10,9 @@ final class CommandGroups {
 
   private static final List<Group> GROUPS =
       List.of(
-          new Group("Test a system", List.of("run", "hunt", "suite", "systems", "lab", "repro")),
+          new Group(
+              "Test a system",
+              List.of("run", "hunt", "survive", "suite", "systems", "lab", "repro")),
           new Group(
               "Work with results", List.of("open", "replay", "shrink", "keep", "check", "merge")),
           new Group("Maintain this machine", List.of("doctor", "clean", "completion")));
