@@ -16,6 +16,7 @@ import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.RunEvents;
+import dev.labrys.nemesis.liveness.GrayFailure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
 /// @param overloadedRuns the number of valid runs during which the host stalled for a tenth of the
 ///   time
 /// @param trends an example for each subject
-/// @param survivals the best and the worst of the runs with a single fault
+/// @param survivals the best and the worst of the runs of a gray failure
 public record Statistics(
     List<String> versions,
     long operations,
@@ -99,7 +100,8 @@ public record Statistics(
         isValid && !run.isProbe()
             ? Performance.of(experiment.load(), result.record(), recoveryNanos)
             : Performance.NONE,
-        Survival.of(result.record()).stream().toList());
+        GrayFailure.named(experiment.name()).flatMap(_ -> Survival.of(result.record())).stream()
+            .toList());
   }
 
   Statistics plus(Statistics other) {

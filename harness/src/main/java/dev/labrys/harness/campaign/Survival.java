@@ -84,11 +84,10 @@ public record Survival(
     return builder.time(builder.build().timeForPlan().plusSeconds(1)).build();
   }
 
-  /// Measures the time of a run's only fault; empty if it had several, or none was in force.
+  /// Measures the time of a run's only fault; empty if that was never in force.
   public static Optional<Survival> of(RunRecord record) {
     return record.events().faults().stream()
-        .filter(fault ->
-            record.events().faults().size() == 1 && fault.activeNanos() != RecordedFault.NEVER)
+        .filter(fault -> fault.activeNanos() != RecordedFault.NEVER)
         .findFirst()
         .map(fault ->
             measure(

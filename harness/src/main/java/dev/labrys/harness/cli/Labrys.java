@@ -74,9 +74,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
     header = "Test Raft implementations for correctness under faults.",
     description = {
       "Labrys runs clients against a cluster while it injects faults. It then checks that the"
-              + " history of their requests is linearizable and that the cluster recovered, and"
-              + " explains each violation. Nodes run in a deterministic simulator, as processes or in"
-              + " containers. It also checks histories from other tools, such as Jepsen.",
+          + " history of their requests is linearizable and that the cluster recovered, and"
+          + " explains each violation. Nodes run in a deterministic simulator, as processes or in"
+          + " containers. It also checks histories from other tools, such as Jepsen.",
           "",
       "To test your own code, connect it with 'systems new', and search for bugs with 'hunt'."
               + " Then 'replay' a failing run to debug it, and 'keep' it as a regression test.",

@@ -6,7 +6,6 @@ import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.harness.campaign.Finding;
 import dev.labrys.harness.campaign.RunOutcome;
 import dev.labrys.harness.campaign.Statistics;
-import dev.labrys.harness.campaign.Survival;
 import dev.labrys.harness.campaign.Tally;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.Seconds;
@@ -34,7 +33,7 @@ record NightTables(Nights.Stored tonight, Nights earlier) {
   List<Table> matrix() {
     Map<String, List<Part>> clusters =
         tonight.results().tests().stream()
-            .filter(part -> part.failure().isEmpty())
+            .filter(part -> part.survival().isEmpty())
             .collect(
                 Collectors.groupingBy(
                     part -> part.label().system() + ", " + part.label().cluster(),
@@ -61,25 +60,24 @@ record NightTables(Nights.Stored tonight, Nights earlier) {
   private Table grayFailures() {
     List<List<Cell>> rows = new ArrayList<>();
     for (Part part : tonight.results().tests()) {
-      part.failure()
-          .ifPresent(failure -> {
-            Optional<Survival> worst =
-                part.tally().statistics().survivals().reversed().stream().findFirst();
-            rows.add(
-                SummaryTables.row(
-                    failure.description(),
-                    new Text(part.label().system() + ", " + part.label().cluster()),
-                    new Text(worst.map(each -> each.wasJudged() ? "yes" : "no").orElse("")),
-                    new Text(worst.map(Survival::describeOutage).orElse("")),
-                    new Text(worst.map(Survival::describeLatency).orElse("")),
-                    new Text(worst.map(each -> Long.toString(each.elections())).orElse("")),
-                    badge(part, "")));
-          });
+      part.survival()
+          .ifPresent(worst ->
+              rows.add(
+                  SummaryTables.row(
+                      part.label().faults(),
+                      new Text(part.label().system() + ", " + part.label().cluster()),
+                      new Text(worst.wasJudged() ? "yes" : "no"),
+                      new Text(worst.describeOutage()),
+                      new Text(worst.describeLatency()),
+                      new Text(Long.toString(worst.elections())),
+                      badge(part, ""))));
     }
     return new Table(
         "gray-failures",
         "Gray failures",
-        "The figures are those of the run with the longest outage. An outage is a violation only if the system promises to survive that failure, or if it exceeds the suite's 'max-outage'.",
+        "The figures are those of the run with the longest outage. An outage is a violation only if"
+            + " the system promises to survive that failure, or if it exceeds the suite's"
+            + " 'max-outage'.",
         List.of(
             "Failure",
             "Cluster",

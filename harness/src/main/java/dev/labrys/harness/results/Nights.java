@@ -138,9 +138,7 @@ public record Nights(List<Stored> all) {
   private static Optional<Boolean> wasDown(Part part) {
     List<Boolean> outcomes =
         part.tally().statistics().survivals().stream().map(Survival::wasDown).distinct().toList();
-    return part.failure().isPresent() && outcomes.size() == 1
-        ? Optional.of(outcomes.getFirst())
-        : Optional.empty();
+    return outcomes.size() == 1 ? Optional.of(outcomes.getFirst()) : Optional.empty();
   }
 
   /// Returns whether a team would want to hear of this night. Accepted findings come and go by

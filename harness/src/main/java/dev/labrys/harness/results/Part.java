@@ -3,8 +3,8 @@ package dev.labrys.harness.results;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.harness.campaign.CampaignOutcome;
 import dev.labrys.harness.campaign.Goal;
+import dev.labrys.harness.campaign.Survival;
 import dev.labrys.harness.campaign.Tally;
-import dev.labrys.nemesis.liveness.GrayFailure;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,8 +59,8 @@ public record Part(
         : tally.describe();
   }
 
-  /// Returns the gray failure that this part tests, if it does.
-  public Optional<GrayFailure> failure() {
-    return GrayFailure.named(label.faults());
+  /// Returns the longest outage of the gray failure that this part has measured, if it has.
+  Optional<Survival> survival() {
+    return tally.statistics().survivals().reversed().stream().findFirst();
   }
 }

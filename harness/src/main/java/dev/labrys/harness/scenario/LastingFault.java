@@ -11,6 +11,7 @@ import dev.labrys.nemesis.Link;
 import dev.labrys.nemesis.LinkSet;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Target;
+import dev.labrys.nemesis.TimeRange;
 import dev.labrys.nemesis.liveness.AvailabilityPlan;
 import dev.labrys.nemesis.liveness.GrayFailure;
 import java.time.Duration;
@@ -51,7 +52,7 @@ final class LastingFault {
   static final Scenario CLOCKS =
       new Scenario(
           "wrong-clocks",
-          "All wall clocks are wrong, while the leader is away",
+          "All wall clocks jump, just after the leader is lost",
           new Scenario.Weight(2, 4, 4),
           List.of(
               Need.SPARE_NODE,
@@ -108,22 +109,22 @@ final class LastingFault {
         recovery);
   }
 
+  /// The clocks jump while the followers wait for their timeouts. Earlier, the next heartbeat would
+  /// restart those.
   private static Experiment wrongClocks(RunBuilder run) {
+    Fault loss = run.cluster().possible(AvailabilityPlan.LOSSES).getFirst();
     Fault jump =
         FaultKind.CLOCK_JUMP
             .on(Target.Role.ALL)
             .with(FaultOption.OFFSET, Duration.ofMinutes((long) run.draw().any(-10, -10, 10)));
     return run.judged(recovery -> {
-      Plan.Step loss =
-          run.cluster()
-              .plan()
-              .availabilityPlan(recovery, run.cluster()::allows)
-              .minorityLoss()
-              .orElseThrow();
-      Plan.Step skew =
-          Plan.Step.of(new Plan.Task.Inject(jump, Plan.Length.Until.DONE, List.of(loss)));
+      AvailabilityPlan times = run.cluster().plan().availabilityPlan(recovery, _ -> true);
+      Plan.Step skew = Steps.inject(jump, new TimeRange(times.windowNanos(), times.windowNanos()));
       return new Plan(
-          List.of(skew), new Plan.Ending(Plan.NEVER, List.of(), Plan.Ending.UNTIL_RECOVERED));
+          List.of(
+              Plan.Step.of(new Plan.Task.Inject(loss, Plan.Length.Until.DONE, List.of(skew)))
+                  .at(times.startNanos())),
+          new Plan.Ending(Plan.NEVER, List.of(), Plan.Ending.UNTIL_RECOVERED));
     });
   }
 }

@@ -194,9 +194,9 @@ final class SwarmTest {
   void skipsScenariosWhoseFaultsAreNotTolerated() {
     Swarm swarm = swarm("maelstrom");
 
-    assertThat(swarm.scenarios()).doesNotContain(KilledSuccessor.SCENARIO);
+    assertThat(swarm.scenarios()).doesNotContain(LeaderLoss.KILLED_SUCCESSOR);
     assertThat(swarm.inapplicable())
-        .containsEntry(KilledSuccessor.SCENARIO, "the system does not tolerate 'kill'");
+        .containsEntry(LeaderLoss.KILLED_SUCCESSOR, "the system does not tolerate 'kill'");
   }
 
   @Test

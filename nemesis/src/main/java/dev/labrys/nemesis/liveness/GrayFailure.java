@@ -30,38 +30,43 @@ import org.jspecify.annotations.Nullable;
 /// them. The others are only reported, because no Raft is sure to survive them, or because the
 /// outcome depends on a client's patience.
 public enum GrayFailure {
-  LINK_CUT("One link of the leader is cut", 3, Tolerance.PARTIAL_PARTITIONS),
-  LINK_FLAPS("One link of the leader flaps", 3, Tolerance.PARTIAL_PARTITIONS),
-  LINK_LOSSY("One link of the leader loses most messages", 3, Tolerance.PARTIAL_PARTITIONS),
-  BRIDGE("The leader reaches only one follower", 5, Tolerance.PARTIAL_PARTITIONS),
-  LEADER_DEAF("The leader receives nothing", 3, Tolerance.PARTIAL_PARTITIONS),
-  FOLLOWER_DEAF("A follower receives nothing", 3, Tolerance.PARTIAL_PARTITIONS),
-  LEADER_DISK_STALL("The leader's disk hangs", 3, Tolerance.STALLED_DISKS),
-  FOLLOWER_DISK_STALL("A follower's disk hangs", 3, Tolerance.STALLED_DISKS),
-  STAR("All nodes reach only one follower", 5, null),
-  LEADER_LINKS_SLOW("The leader's links are slow", 3, null),
-  LEADER_DISK_SLOW("The leader's disk is slow", 3, null);
+  /// One link of the leader is cut.
+  LINK_CUT(3, Tolerance.PARTIAL_PARTITIONS),
+  /// One link of the leader flaps.
+  LINK_FLAPS(3, Tolerance.PARTIAL_PARTITIONS),
+  /// One link of the leader loses most messages.
+  LINK_LOSSY(3, Tolerance.PARTIAL_PARTITIONS),
+  /// The leader reaches only one follower.
+  BRIDGE(5, Tolerance.PARTIAL_PARTITIONS),
+  /// The leader receives nothing.
+  LEADER_DEAF(3, Tolerance.PARTIAL_PARTITIONS),
+  /// A follower receives nothing.
+  FOLLOWER_DEAF(3, Tolerance.PARTIAL_PARTITIONS),
+  /// The leader's disk hangs.
+  LEADER_DISK_STALL(3, Tolerance.STALLED_DISKS),
+  /// A follower's disk hangs.
+  FOLLOWER_DISK_STALL(3, Tolerance.STALLED_DISKS),
+  /// All nodes reach only one follower.
+  STAR(5, null),
+  /// The leader's links are slow.
+  LEADER_LINKS_SLOW(3, null),
+  /// The leader's disk is slow.
+  LEADER_DISK_SLOW(3, null);
 
   /// The election timeouts without faults before it begins. They let a leader settle.
   private static final int CALM_ELECTIONS = 5;
 
-  private final String description;
   private final int minNodes;
   private final @Nullable Tolerance promise;
 
-  GrayFailure(String description, int minNodes, @Nullable Tolerance promise) {
-    this.description = description;
+  GrayFailure(int minNodes, @Nullable Tolerance promise) {
+
     this.minNodes = minNodes;
     this.promise = promise;
   }
 
   public static Optional<GrayFailure> named(String name) {
     return Stream.of(values()).filter(failure -> failure.toString().equals(name)).findFirst();
-  }
-
-  /// Returns a sentence without a final period.
-  public String description() {
-    return description;
   }
 
   public int minNodes() {

@@ -202,13 +202,12 @@ public final class ServerCluster
   @Override
   public void setConditions(NodeId id, NodeConditions conditions) throws IOException {
     conditions.require(capabilities);
-    NodeConditions ofHardware = conditions.with(WallClock.ACCURATE);
     // If the driver can stall threads, the timers of the kernel and of the gateway keep running.
-    hardware.setConditions(
-        id,
+    NodeConditions.Timers timers =
         capabilities.has(Capability.STALL_THREADS)
-            ? ofHardware.with(NodeConditions.Timers.drifting(conditions.timers().driftMillionths()))
-            : ofHardware);
+            ? NodeConditions.Timers.drifting(conditions.timers().driftMillionths())
+            : conditions.timers();
+    hardware.setConditions(id, conditions.with(WallClock.ACCURATE).with(timers));
     member(id).conditions = conditions;
     member(id).applyStall();
   }

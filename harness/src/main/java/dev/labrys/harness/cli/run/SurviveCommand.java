@@ -35,11 +35,13 @@ import picocli.CommandLine.Parameters;
     name = "survive",
     header = "Show which lasting faults a cluster survives.",
     description = {
-      "Runs one test for each gray failure: a lasting fault of a link or a disk, under which all nodes keep running."
-          + " It prints the longest outage of writes, the median latency and the number of elections during each.",
+      "Runs one test for each gray failure: a lasting fault of a link or a disk, under which all"
+          + " nodes keep running. It prints the longest outage of writes, the median latency and"
+          + " the number of elections during each.",
       "",
-      "An outage is a violation only if the system file promises to survive that fault, under 'tolerates', or if it exceeds --max-outage."
-          + " Safety is checked in every run. See docs/how-to/gray-failures.md."
+      "An outage is a violation only if the system file promises to survive that fault, under"
+          + " 'tolerates', or if it exceeds --max-outage. Safety is checked in every run. See"
+          + " docs/how-to/gray-failures.md."
     },
     footer = {
       "  # In about seven minutes",

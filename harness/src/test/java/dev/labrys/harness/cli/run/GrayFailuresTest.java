@@ -79,17 +79,16 @@ final class GrayFailuresTest {
       delimiter = '|',
       textBlock =
           """
-          reads=lease      | reads=index           | stall-timers:target=leader        | isolate:target=leader
-          timer-clock=wall | timer-clock=monotonic | clock-jump:target=all,offset=-10m | kill:target=leader
+          reads=lease      | reads=index           | stall-timers:target=leader | isolate:target=leader | isolate:target=leader
+          timer-clock=wall | timer-clock=monotonic | kill:target=leader | clock-jump:target=all,offset=-10m | kill:target=leader
           """)
   void serverThatTrustsItsClockFailsOnlyIfThatIsWrong(
-      String broken, String correct, String clock, String loss) throws IOException {
-    String inner = "{fault: '%s', for: 8s}".formatted(loss);
+      String broken, String correct, String first, String second, String loss) throws IOException {
     Files.writeString(
         folder.resolve("wrong.yaml"),
-        "plan: [{at: 3s, fault: '%s', during: [%s]}]".formatted(clock, inner));
+        "plan: [{at: 3s, fault: '%s', during: [{fault: '%s', for: 8s}]}]".formatted(first, second));
     Files.writeString(
-        folder.resolve("right.yaml"), "plan: [{at: 3s, steps: [%s]}]".formatted(inner));
+        folder.resolve("right.yaml"), "plan: [{at: 3s, fault: '%s', for: 8s}]".formatted(loss));
     String run = "run --nodes 3 --workload register --rate 100 --set %s --faults ./%s.yaml";
 
     labrys(run.formatted(broken, "wrong"), ExitCode.VIOLATION);

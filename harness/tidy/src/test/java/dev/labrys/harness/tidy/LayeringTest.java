@@ -219,6 +219,7 @@ final class LayeringTest {
                   "com.sun.net.httpserver"),
               may(
                   "harness.campaign",
+                  "com.fasterxml.jackson.annotation",
                   "simulator.api",
                   "simulator",
                   "simulator.protocol",

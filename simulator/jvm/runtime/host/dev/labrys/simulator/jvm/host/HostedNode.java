@@ -1,5 +1,4 @@
 package dev.labrys.simulator.jvm.host;
-import java.nio.ByteBuffer;
 
 import static dev.labrys.simulator.NodeDevices.LOOKAHEAD_NANOS;
 
@@ -12,6 +11,7 @@ import dev.labrys.simulator.NodeDevices;
 import dev.labrys.simulator.jvm.Boot;
 import dev.labrys.simulator.os.Clock;
 import dev.labrys.simulator.os.Devices;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,8 +68,9 @@ final class HostedNode implements Node, Hardware {
       case Input.Stop _ -> machine.kill();
       case Input.Message(int from, byte[] packet) -> machine.network.receive(from, packet);
       case Input.Synced sync -> devices.complete(sync);
-      case Input.Request request -> machine.clock.setWallOffset(ByteBuffer.wrap(request.data()).getLong());
-case Input.Timer _ -> timerNanos = Clock.NEVER;
+      case Input.Request request ->
+          machine.clock.setWallOffset(ByteBuffer.wrap(request.data()).getLong());
+      case Input.Timer _ -> timerNanos = Clock.NEVER;
       default -> throw new IllegalArgumentException("unexpected input " + input);
     }
     if (!(input instanceof Input.Stop)) {
