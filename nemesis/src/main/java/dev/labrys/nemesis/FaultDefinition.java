@@ -7,6 +7,7 @@ import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Release;
 import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,6 +52,34 @@ final class FaultDefinition {
   /// Injects an instantaneous fault.
   interface Request {
     void send(Cluster cluster, Set<NodeId> targets) throws IOException;
+
+    static void transfer(Cluster cluster, Set<NodeId> targets) throws IOException {
+      cluster.as(Cluster.Leadership.class).transfer(targets.iterator().next());
+    }
+
+    static void campaign(Cluster cluster, Set<NodeId> targets) throws IOException {
+      for (NodeId node : targets) {
+        cluster.as(Cluster.Stepping.class).campaign(node);
+      }
+    }
+
+    /// Asks each target to take a snapshot, and fails only if none does.
+    static void takeSnapshots(Cluster cluster, Set<NodeId> targets) throws IOException {
+      if (targets.stream().allMatch(node -> cluster.state(node) == NodeState.STOPPED)) {
+        throw new IOException("the target is down");
+      }
+      List<IOException> refusals = new ArrayList<>();
+      for (NodeId node : targets) {
+        try {
+          cluster.as(Cluster.Snapshots.class).takeSnapshot(node);
+        } catch (IOException e) {
+          refusals.add(e);
+        }
+      }
+      if (refusals.size() == targets.size()) {
+        throw refusals.getFirst();
+      }
+    }
   }
 
   /// @param description one sentence without a final period

@@ -49,6 +49,7 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.nemesis.DesiredState.ProcessState;
 import dev.labrys.nemesis.Fault.Direction;
 import dev.labrys.nemesis.Fault.Phrases;
+import dev.labrys.nemesis.FaultDefinition.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -328,13 +329,13 @@ public enum FaultKind {
           .needs(Capability.TRANSFER_LEADERSHIP)
           .effects(FaultEffect.TRANSFERS_LEADERSHIP)
           .resolvedBy(TargetResolver::follower)
-          .request(AdminRequests::transfer)
+          .request(Request::transfer)
           .phrases("the leader is asked to transfer leadership to %s", "")),
   SNAPSHOT(
       define("Makes the target take a snapshot and compact its log")
           .targets(LEADER, ONE, ALL)
           .needs(Capability.TAKE_SNAPSHOTS)
-          .request(AdminRequests::takeSnapshots)
+          .request(Request::takeSnapshots)
           .phrases("%s is asked to take a snapshot", "")),
   REMOVE(
       define("Removes the target from the membership; it keeps running, and rejoins when healed")
@@ -371,7 +372,7 @@ public enum FaultKind {
       define("Asks the target to start an election")
           .targets(ONE)
           .needs(Capability.START_ELECTIONS)
-          .request(AdminRequests::campaign)
+          .request(Request::campaign)
           .phrases("%s is asked to start an election", "")),
   COMMAND(
       define("Runs a command of the system file on one of the targets, and undoes it when healed")

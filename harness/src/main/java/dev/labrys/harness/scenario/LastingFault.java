@@ -122,7 +122,9 @@ final class LastingFault {
       Plan.Step skew = Steps.inject(jump, new TimeRange(times.windowNanos(), times.windowNanos()));
       return new Plan(
           List.of(
-              Plan.Step.of(new Plan.Task.Inject(loss, Plan.Length.Until.DONE, List.of(skew)))
+              Plan.Step.of(
+                      new Plan.Task.Inject(
+                          loss, Plan.Length.Until.DONE, List.of(run.steps().after(0.25, skew))))
                   .at(times.startNanos())),
           new Plan.Ending(Plan.NEVER, List.of(), Plan.Ending.UNTIL_RECOVERED));
     });

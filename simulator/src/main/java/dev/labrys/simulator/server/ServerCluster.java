@@ -8,6 +8,8 @@ import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeConditions;
+import dev.labrys.cluster.NodeConditions.Stall;
+import dev.labrys.cluster.NodeConditions.Timers;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Party;
@@ -24,7 +26,6 @@ import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.UnexpectedExit;
 import dev.labrys.history.record.node.Situation;
-import dev.labrys.sdk.node.Feature;
 import dev.labrys.simulator.CrashPoints;
 import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.SimNode;
@@ -95,24 +96,6 @@ public final class ServerCluster
     this.rejoins = new Rejoins(program);
     this.members = simulation.nodes().stream().map(Member::new).toList();
     machines.launchWith(node -> members.get(node - 1).launch());
-  }
-
-  /// Returns the faults that a cluster of a program supports.
-  public static Capabilities capabilities(Program program, Set<Feature> features) {
-    Capabilities all =
-        SimCluster.capabilities(features)
-            .with(Capability.SHIFT_CLOCK)
-            .probed(Capability.DAMAGE_FILES, Optional.of("this needs processes or containers"));
-    for (Capability admin :
-        List.of(
-            Capability.CHANGE_MEMBERS, Capability.TRANSFER_LEADERSHIP, Capability.TAKE_SNAPSHOTS)) {
-      all =
-          all.probed(
-              admin,
-              Optional.of("the field 'admin' does not list that request")
-                  .filter(_ -> !program.offers().contains(admin)));
-    }
-    return all.with(program.runbook().capabilities());
   }
 
   public Fibers fibers() {
@@ -203,9 +186,9 @@ public final class ServerCluster
   public void setConditions(NodeId id, NodeConditions conditions) throws IOException {
     conditions.require(capabilities);
     // If the driver can stall threads, the timers of the kernel and of the gateway keep running.
-    NodeConditions.Timers timers =
+    Timers timers =
         capabilities.has(Capability.STALL_THREADS)
-            ? NodeConditions.Timers.drifting(conditions.timers().driftMillionths())
+            ? Timers.drifting(conditions.timers().driftMillionths())
             : conditions.timers();
     hardware.setConditions(id, conditions.with(WallClock.ACCURATE).with(timers));
     member(id).conditions = conditions;
@@ -398,7 +381,7 @@ public final class ServerCluster
     private final Queue<String> crashLines = new ArrayDeque<>();
     private Release selected = runbook().initial();
     private Release release = selected;
-    private NodeConditions.Stall stall = NodeConditions.Stall.NONE;
+    private Stall stall = Stall.NONE;
     private NodeConditions conditions = NodeConditions.DEFAULT;
 
     /// A future that is complete from the announcement of a halt until the node is down.
@@ -419,7 +402,7 @@ public final class ServerCluster
         release = selected;
         onReleaseChange.accept(id(), release);
       }
-      stall = NodeConditions.Stall.NONE;
+      stall = Stall.NONE;
       isStopping = rejoins.isAbsent(id());
       hasLoggedCrash = false;
       status = newStatusCache();
@@ -529,7 +512,7 @@ public final class ServerCluster
     }
 
     void applyStall() {
-      NodeConditions.Stall next = conditions.timers().stall();
+      Stall next = conditions.timers().stall();
       if (next != stall && node.isUp() && capabilities.has(Capability.STALL_THREADS)) {
         stall = next;
         ServerProcess process = server().process;

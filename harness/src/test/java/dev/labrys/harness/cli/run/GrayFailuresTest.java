@@ -86,7 +86,8 @@ final class GrayFailuresTest {
       String broken, String correct, String first, String second, String loss) throws IOException {
     Files.writeString(
         folder.resolve("wrong.yaml"),
-        "plan: [{at: 3s, fault: '%s', during: [{fault: '%s', for: 8s}]}]".formatted(first, second));
+        "plan: [{at: 3s, fault: '%s', during: [{steps: [{wait: 200ms}, {fault: '%s', for: 8s}]}]}]"
+            .formatted(first, second));
     Files.writeString(
         folder.resolve("right.yaml"), "plan: [{at: 3s, fault: '%s', for: 8s}]".formatted(loss));
     String run = "run --nodes 3 --workload register --rate 100 --set %s --faults ./%s.yaml";

@@ -30,6 +30,7 @@ import dev.labrys.simulator.os.file.Volume;
 import dev.labrys.simulator.protocol.ChildPool;
 import dev.labrys.simulator.server.BinaryProcess;
 import dev.labrys.simulator.server.Placement;
+import dev.labrys.simulator.server.ServerCapabilities;
 import dev.labrys.simulator.server.ServerCluster;
 import dev.labrys.simulator.server.ServerNodes;
 import dev.labrys.simulator.server.ServerProcess;
@@ -106,7 +107,7 @@ record SimulatedServers(
 
   @Override
   public Capabilities capabilities() throws IOException {
-    Capabilities servers = ServerCluster.capabilities(program(SocketDialer.PLAIN), features());
+    Capabilities servers = ServerCapabilities.of(program(SocketDialer.PLAIN), features());
     return traits().jvms.isPresent()
         ? JvmProcess.capabilities(servers)
         : BinaryProcess.capabilities(servers);
