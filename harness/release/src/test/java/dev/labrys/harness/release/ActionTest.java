@@ -75,7 +75,9 @@ final class ActionTest {
   @Test
   void passesShellCheck() throws IOException {
     String script =
-        Runner.parse(Archive.home().resolve("action.yml")).requiredAt("/runs/steps/0/run").asText();
+        Runner.parse(Archive.home().resolve("action.yml"))
+            .requiredAt("/runs/steps/0/run")
+            .asString();
 
     Shell.in(root).output("shellcheck --shell bash - <<<\"set -e; $1\"", script);
   }
