@@ -85,7 +85,8 @@ tolerates:
   - idle-periods
   - membership-changes
   - new-nodes
-  - stalled-disks
+  # Only because waiting for that sync also stops the heartbeats.
+  - stalled-disks: {save-committed: synced}
   - partial-partitions: {pre-vote: "true", quorum-probe-ms: 700, library: 0.10.2}
 verify:
   - expect: valid

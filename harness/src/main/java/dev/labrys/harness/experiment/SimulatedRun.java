@@ -222,6 +222,10 @@ public final class SimulatedRun {
       // The check comes last, so that the event that violates an invariant is recorded.
       simulation.observe(recorder.nodeEvents(simulation.features()));
       simulation.observe(new EntryObserver(recorder));
+      if (recorder.events().setup().promises(Tolerance.PARTIAL_PARTITIONS)
+          && simulation.features().contains(Feature.MESSAGES)) {
+        simulation.observe(new UnaskedElections(recorder));
+      }
       simulation.observe(new StorageObserver(recorder, simulation.features()));
       simulation.observe(new FeatureObserver(recorder, simulation.features()));
       simulation.observe(raft);

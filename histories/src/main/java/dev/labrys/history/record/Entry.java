@@ -113,6 +113,10 @@ public sealed interface Entry {
   ///   delayed or failed
   record TracedFaultEnded(String node, boolean wasNoticed) implements Entry {}
 
+  /// A simulated node has started an election without a pre-vote, although its system promises to
+  /// tolerate partial partitions.
+  record ElectionForced(String node, long term) implements Entry {}
+
   /// The user allows no outage that is longer than this, whatever the faults.
   record OutageLimited(long nanos) implements Entry {}
 

@@ -66,6 +66,7 @@ final class RunRecordTest {
           new Entry.StopTimedOut("n1"),
           new Entry.TracedFaultEnded("n1", true),
           new Entry.OutageLimited(5),
+          new Entry.ElectionForced("n1", 2),
           new Entry.HostLost("it is off"),
           new Entry.TriggerFired("n1"),
           new Entry.ChangesLost("n1"),

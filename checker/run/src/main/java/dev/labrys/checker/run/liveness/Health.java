@@ -421,8 +421,7 @@ public final class Health {
       Set<String> leaders =
           select(node ->
               !is(State.SILENT, node)
-                  && needed.stream()
-                      .anyMatch(group -> hasQuorum(group, peers(node, State.SILENT))));
+                  && needed.stream().anyMatch(group -> !hasQuorum(group, unheardBy(node))));
       Set<String> healthy = select(node -> !is(State.IMPAIRED, node));
       if (!healthy.containsAll(leaders)
           || !leaders.stream().map(this::healthyPeers).allMatch(isQuorum)
@@ -434,6 +433,13 @@ public final class Health {
               toNanos,
               select(node -> healthy.contains(node) && healthyPeers(node).containsAll(leaders)),
               leaders));
+    }
+
+    /// Returns the nodes that `node` can't reach. It may stay the leader unless they are a quorum:
+    /// half of the nodes are enough to prevent an election and, with flexible quorums, to commit.
+    private Set<String> unheardBy(String node) {
+      Set<String> audible = peers(node, State.SILENT);
+      return select(other -> !audible.contains(other));
     }
 
     /// Returns whether some of the `candidates`, which all reach the `chosen` nodes, complete them

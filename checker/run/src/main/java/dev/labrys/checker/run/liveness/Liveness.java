@@ -7,14 +7,12 @@ import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.history.Interval;
 import dev.labrys.history.record.Entry;
-import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.Request;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Timed;
-import dev.labrys.history.record.Tolerance;
 import dev.labrys.history.record.Topology;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -315,16 +313,14 @@ public final class Liveness {
   }
 
   /// Checks that faulty links do not depose a leader that keeps a healthy majority. Only a
-  /// simulation can tell, because a stall of a real host may cause an election too.
+  /// simulation records how an election began.
   private void checkLeaderStays(Window window) {
     long calmNanos = window.fromNanos() - Ledger.STABLE_ELECTIONS * record.setup().electionNanos();
     List<RecordedFault> faults =
         events.faults().stream()
             .filter(fault -> fault.overlaps(calmNanos, window.toNanos() - 1))
             .toList();
-    if (!record.setup().has(Guarantee.VIRTUAL_TIME)
-        || !record.setup().promises(Tolerance.PARTIAL_PARTITIONS)
-        || window.isWhole()
+    if (window.isWhole()
         || !faults.stream()
             .allMatch(fault ->
                 !fault.fault().links().isEmpty() && fault.startNanos() == window.fromNanos())
@@ -350,15 +346,14 @@ public final class Liveness {
     }
   }
 
-  /// Returns the first node that was seen in a later term than a leader, if a faulty link lies
-  /// between them. An election that begins elsewhere has another cause.
+  /// Returns a node that lost its link to a leader, and forced an election on the others. One that
+  /// has won a pre-vote is no disruptor: a majority had not heard from the leader either.
   private Optional<String> disruptor(NodePeriod leader, List<RecordedFault> faults) {
-    return Timed.since(events.all(Entry.Polled.class), Timed::nanos, leader.interval().fromNanos())
-        .stream()
-        .takeWhile(poll -> poll.nanos() < leader.interval().toNanos())
-        .map(Timed::entry)
-        .filter(poll -> poll.status().filter(status -> status.term() > leader.term()).isPresent())
-        .map(Entry.Polled::node)
+    return events.all(Entry.ElectionForced.class).stream()
+        .filter(election ->
+            election.entry().term() > leader.term()
+                && election.nanos() <= leader.interval().toNanos())
+        .map(election -> election.entry().node())
         .findFirst()
         .filter(node ->
             faults.stream()
@@ -369,7 +364,7 @@ public final class Liveness {
       NodePeriod old, String disruptor, NodePeriod next, Window window) {
     long nanos = next.interval().fromNanos();
     String evidence =
-        "%s lost its link to the leader %s, and deposed it, although %2$s had healthy links to a majority; %s was elected in term %d at %s"
+        "%s lost its link to the leader %s, and deposed it without a pre-vote, although %2$s had healthy links to a majority; %s was elected in term %d at %s"
             .formatted(disruptor, old.node(), next.node(), next.term(), Timed.seconds(nanos));
     return new CheckResult.Violated(
         CHECKER,
