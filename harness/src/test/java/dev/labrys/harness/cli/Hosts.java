@@ -17,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -162,8 +163,13 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
 
   /// Waits until the hosts have undone everything.
   void awaitClean() throws IOException {
-    Await.until(Duration.ofMinutes(1), () -> leftovers().isEmpty());
-    assertThat(leftovers()).isEmpty();
+    awaitClean(_ -> false);
+  }
+
+  /// @param isAllowed selects the leftovers that may remain
+  void awaitClean(Predicate<String> isAllowed) throws IOException {
+    Await.until(Duration.ofMinutes(1), () -> leftovers().stream().allMatch(isAllowed));
+    assertThat(leftovers()).allMatch(isAllowed);
   }
 
   @Override

@@ -177,6 +177,9 @@ final class OwnMachinesTest {
       } finally {
         runner.destroyForcibly().onExit().join();
       }
+      // The session of the node stays open, and idle, until sshd learns that its client is gone.
+      hosts.awaitClean(process -> process.contains("# node.sh"));
+      hosts.run(2, "ip", "link", "set", "eth0", "up");
       hosts.awaitClean();
     }
   }

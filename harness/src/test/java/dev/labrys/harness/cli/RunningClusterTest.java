@@ -113,7 +113,6 @@ final class RunningClusterTest {
       Path file = hosts.describe("etcd", 2379, "allow-faults: hosts\n");
       Address first = new Address(hosts.address(1), 2379);
       await(() -> post(first, "/v3/kv/put", "{\"key\":\"%s\",\"value\":\"%1$s\"}", "labrys"));
-      // One of these links is the leader's, which causes an election.
       Path bridges =
           Files.writeString(
               folder.resolve("bridges.txt"), "1s..6s cut:links=n1<>n2\n7s..12s cut:links=n2<>n3");
@@ -126,7 +125,7 @@ final class RunningClusterTest {
       CommandLineResult wrong = run(file, options);
 
       assertThat(right.exitCode()).as("%s", right).isZero();
-      assertThat(wrong.out()).startsWith("INCONCLUSIVE").contains("kept committing");
+      assertThat(wrong.out()).startsWith("INCONCLUSIVE").contains("sent nothing through the links");
     }
   }
 
