@@ -31,7 +31,7 @@ final class CommandReferenceTest {
 
   @Test
   void hasFewVisibleCommands() {
-    assertThat(root.commandLine().getHelp().subcommands().keySet()).hasSizeLessThanOrEqualTo(16);
+    assertThat(root.commandLine().getHelp().subcommands().keySet()).hasSizeLessThanOrEqualTo(15);
   }
 
   @Test

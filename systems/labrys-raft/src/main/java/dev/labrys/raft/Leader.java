@@ -312,7 +312,8 @@ final class Leader implements Role {
   private Role advanceCommit() {
     long replicated =
         server.rules.replicated(
-            server.memberships.current(), peers.values(selfMatchIndex, Progress::matchIndex));
+            server.memberships.current(),
+            peers.values(server.rules.ownMatchIndex(selfMatchIndex), Progress::matchIndex));
     long commit =
         server.rules.leaderCommit(server.commitIndex(), replicated, server.log, server.term());
     if (commit == server.commitIndex()) {

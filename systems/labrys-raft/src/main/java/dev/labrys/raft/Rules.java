@@ -93,6 +93,11 @@ public interface Rules {
     return Quorum.reached(configuration, matchIndex);
   }
 
+  /// Returns the last entry of the leader's own replica that counts toward a quorum.
+  default long ownMatchIndex(long persistedIndex) {
+    return persistedIndex;
+  }
+
   /// Returns the leader's commit index, given that `replicated` is stored on a quorum. Only entries
   /// of the leader's own term are committed by counting replicas; earlier entries are committed
   /// along with them. An entry from an earlier term may still be overwritten, no matter how many

@@ -38,8 +38,6 @@ final class NewContainer extends GenericContainer<NewContainer> {
   private static final LogConfig SHORT_LOG =
       new LogConfig(LogConfig.LoggingType.JSON_FILE, Map.of("max-size", "16m", "max-file", "1"));
 
-  private static final Path MOUNT_ROOT = Path.of("/labrys");
-
   private final Engine engine;
   private final NodeSlot slot;
   private final Consumer<String> onCreated;

@@ -166,7 +166,7 @@ public record Mutant(
     heldOut("commits-log-on-restart", "Treats its whole log as committed at startup")
         .add(with(Mutations.CommitsAtStart::new));
     heldOut("leader-omits-self-from-quorum", "Does not count its own replica")
-        .add(onInput(Mutations::leaderIgnoresOwnPersist));
+        .add(new MutantRules.OmitsSelf());
     heldOut("snapshot-loses-term-and-vote", "Loses term and vote if a snapshot empties its log")
         .add(onRecovery(Mutations::losesVoteWithLog));
     heldOut("drops-last-entry", "Discards its last stored entry as a torn write")

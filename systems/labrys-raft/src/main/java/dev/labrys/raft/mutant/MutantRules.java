@@ -101,6 +101,14 @@ final class MutantRules {
     }
   }
 
+  /// Commits only what a majority of the others has stored.
+  record OmitsSelf() implements Rules {
+    @Override
+    public long ownMatchIndex(long persistedIndex) {
+      return 0;
+    }
+  }
+
   /// Commits with one server fewer than a majority.
   record MinorityCommits() implements Rules {
     @Override

@@ -316,12 +316,6 @@ final class Mutations {
         : List.of(effect);
   }
 
-  static Input leaderIgnoresOwnPersist(Input input, Replica raft) {
-    return input instanceof Input.Persisted && raft.status().role() == Status.RoleName.LEADER
-        ? NO_INPUT
-        : input;
-  }
-
   static Input readsBeforeApplying(Input input, Replica raft) {
     return input instanceof Input.Received(ServerId from, Message.ReadIndexReply reply)
             && reply.index() > raft.status().lastApplied()
