@@ -70,7 +70,7 @@ final class Reconciler {
   private final Set<Fault> retirements = new LinkedHashSet<>();
 
   /// The flapping faults in force, and whether their links are up at the moment.
-  private final Map<Fault, Boolean> flaps = new IdentityHashMap<>();
+  private final IdentityHashMap<Fault, Boolean> flaps = new IdentityHashMap<>();
 
   private List<Fault> faults = List.of();
   private DesiredState desired;

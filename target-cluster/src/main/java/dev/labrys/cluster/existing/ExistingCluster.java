@@ -181,10 +181,8 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
       super.act(action, id);
       node.onStarted();
     }
-    if (action == NodeAction.START
-        && !failingDisks.contains(id)
-        && expectedCrashes.remove(id) instanceof Closeable expected) {
-      expected.close();
+    if (action == NodeAction.START && !failingDisks.contains(id)) {
+      BestEffort.forEach(Stream.ofNullable(expectedCrashes.remove(id)).toList(), Closeable::close);
     }
   }
 
