@@ -16,7 +16,9 @@ import dev.labrys.nemesis.TimeRange;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// The search for the shortest delay of its timers that costs a leader its office. One run stalls
@@ -97,15 +99,21 @@ public final class DeposingDelay {
 
   /// An election that began during the stall may end, or be noticed, a little later.
   private static boolean hasDeposed(RunEvents events, RecordedFault stall) {
-    return termAt(events, stall.healedNanos() + events.setup().electionNanos() / 2)
-        > termAt(events, stall.startNanos());
+    Optional<NodePeriod> before = leaderAt(events, stall.startNanos());
+    Optional<NodePeriod> after =
+        leaderAt(events, stall.healedNanos() + events.setup().electionNanos() / 2);
+    return before.isPresent()
+        && after.isPresent()
+        && (after.get().term() > before.get().term()
+            || !after.get().node().equals(before.get().node()));
   }
 
-  private static long termAt(RunEvents events, long nanos) {
+  /// Returns the latest leader by a time. A system may report no terms.
+  private static Optional<NodePeriod> leaderAt(RunEvents events, long nanos) {
     return events.leaderships().stream()
         .filter(period -> period.interval().fromNanos() <= nanos)
-        .mapToLong(NodePeriod::term)
-        .max()
-        .orElse(0);
+        .max(
+            Comparator.comparingLong(NodePeriod::term)
+                .thenComparingLong(period -> period.interval().fromNanos()));
   }
 }
