@@ -59,7 +59,7 @@ pub fn metrics(raft: &Raft) -> Metrics {
 
 pub fn voted_for(vote: Vote) -> Option<u64> {
     // A node that has never voted has a vote for itself in term 0.
-    Some(*vote.leader_id.node_id()).filter(|_| vote.leader_id.term > 0)
+    (vote.leader_id.term > 0).then_some(*vote.leader_id.node_id())
 }
 
 pub fn term_of(vote: Vote) -> u64 {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 final class JavaServerTest {
   private static final String RUN =
-      "run store/store.yaml --deploy simulation --nodes 3 --workload append --time 5s"
+      "run store/store.yaml --deploy simulation --nodes 3 --workload append --time 7s"
           + " --seed 1 -o simulated";
 
   @TempDir private Path folder;
@@ -40,7 +40,8 @@ final class JavaServerTest {
   @Test
   void simulatedFindingIsConfirmedOnProcesses() throws IOException {
     Files.writeString(
-        folder.resolve("faults"), "1s..2s stall-timers:target=n2\n2s..3s kill:target=all\n");
+        folder.resolve("faults"),
+        "1s..2s timer-drift:target=n2,rate=20%\n2s..3s kill:target=all\n");
 
     CommandLineResult simulated = labrys(RUN + " --faults ./faults --set data-after-a-crash=lost");
 
@@ -52,7 +53,7 @@ final class JavaServerTest {
 
     assertThat(real.exitCode()).as("%s", real).isEqualTo(1);
     assertThat(real.out()).contains("as processes");
-    assertThat(real.err()).contains("left out: stall-timers");
+    assertThat(real.err()).contains("left out: timer-drift");
   }
 
   @Test
