@@ -57,9 +57,9 @@ final class RustLabTest {
   void findsASecondVoteInOneTerm() throws IOException {
     edit("raft/src/raft/mod.rs", "raft.vote.is_none() && ", "");
 
-    // A candidate may give up its own vote, so that second vote shows only as a second leader.
-    assertThat(labrys("hunt . --seed 1 --runs 20 --fail-fast --no-shrink", 1))
-        .containsAnyOf("1. Vote Durability", "1. Election Safety");
+    // The same bug violates other invariants too, and one of those may be found first.
+    assertThat(labrys("hunt . --seed 1 --runs 20 --no-shrink", 1))
+        .containsPattern("(?m)^\\d+\\. Vote Durability");
   }
 
   @Test

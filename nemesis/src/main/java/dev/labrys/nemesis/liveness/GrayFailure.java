@@ -60,7 +60,6 @@ public enum GrayFailure {
   private final @Nullable Tolerance promise;
 
   GrayFailure(int minNodes, @Nullable Tolerance promise) {
-
     this.minNodes = minNodes;
     this.promise = promise;
   }
