@@ -16,7 +16,6 @@ import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.RunEvents;
-import dev.labrys.nemesis.liveness.GrayFailure;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
@@ -100,8 +99,9 @@ public record Statistics(
         isValid && !run.isProbe()
             ? Performance.of(experiment.load(), result.record(), recoveryNanos)
             : Performance.NONE,
-        GrayFailure.named(experiment.name()).flatMap(_ -> Survival.of(result.record())).stream()
-            .toList());
+        experiment.nemesis().demands().contains(Experiment.Demand.SURVIVAL_FIGURES)
+            ? Survival.of(result.record()).stream().toList()
+            : List.of());
   }
 
   Statistics plus(Statistics other) {

@@ -80,7 +80,10 @@ public record Survival(
             .lightLoad()
             .nemesis(
                 new Experiment.NemesisPlan(
-                    plan, recovery, List.of(Experiment.Demand.EVERY_FAULT), maxOutage));
+                    plan,
+                    recovery,
+                    List.of(Experiment.Demand.EVERY_FAULT, Experiment.Demand.SURVIVAL_FIGURES),
+                    maxOutage));
     return builder.time(builder.build().timeForPlan().plusSeconds(1)).build();
   }
 

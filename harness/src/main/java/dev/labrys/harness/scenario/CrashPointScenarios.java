@@ -34,7 +34,7 @@ final class CrashPointScenarios {
       new Scenario(
           "first-start",
           "Nodes crash at a file operation of their first start",
-          new Scenario.Weight(60, 40, 40),
+          new Scenario.Weight(30, 20, 20),
           NEEDS,
           CrashPointScenarios::firstStart);
 

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 enum Profile {
   LIBRARY(1.7, 0, 15, 45, 95),
   /// Java servers on the patched JDK, whose steps the simulator can observe.
-  SERVERS(1.7, 50, 50, 35, 100),
+  SERVERS(1.7, 50, 50, 75, 100),
   /// Simulated binaries, whose requests cost much more.
   BINARIES(0, 50, 50, 35, 100),
   /// A real cluster whose election timeout is at most a second.

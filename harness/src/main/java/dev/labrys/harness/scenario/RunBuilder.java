@@ -121,8 +121,10 @@ record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profi
       return healed(steps, end);
     }
     if (!cluster.runsLibrary()) {
-      // These runs are too few to spend any on an ending that may need no election.
-      return build(lost(steps, end, LEADER));
+      // These runs are too few to spend any on an ending that may need no election. The leader
+      // stays
+      // away for a whole bound, so that the time after the election is judged too.
+      return build(new Plan(steps, new Plan.Ending(draw.nanos(end), List.of(KILL.on(LEADER)), 0)));
     }
     Target minority = draw.any(ACTOR, PEER, LEADER, MINORITY_WITH_LEADER, MINORITY);
     return interrupted(steps, end, minority, Bursts.situations(draw), 0.6 * end);

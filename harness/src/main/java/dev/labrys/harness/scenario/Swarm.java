@@ -47,9 +47,6 @@ public final class Swarm {
   /// those runs would take half of a short hunt.
   private static final int MIN_FIRST_WEIGHT = 12;
 
-  /// The most runs that the heaviest scenario of simulated servers gets for each of the second.
-  private static final int MAX_WEIGHT_RATIO = 2;
-
   private final ClusterPlan cluster;
   private final OptionalInt nodes;
   private final Capabilities capabilities;
@@ -254,11 +251,11 @@ public final class Swarm {
     });
   }
 
-  /// Caps the largest weight at a multiple of the second largest. A weight that makes up for a rare
-  /// kind of cluster would crowd out all other scenarios in a system that has only that kind.
+  /// Caps the largest weight at the second largest. A weight that makes up for a rare kind of
+  /// cluster would crowd out all other scenarios in a system that has only that kind.
   private static void limitHeaviest(double[] weights) {
     double[] sorted = DoubleStream.of(weights).sorted().toArray();
-    double limit = MAX_WEIGHT_RATIO * sorted[Math.max(0, sorted.length - 2)];
+    double limit = sorted[Math.max(0, sorted.length - 2)];
     Arrays.setAll(weights, i -> Math.min(weights[i], limit));
   }
 

@@ -98,7 +98,9 @@ public record Experiment(
     /// such a step, if the run is long enough.
     MINORITY_LOSS,
     /// The system is held to the promise `idle-periods`, whether or not it makes it.
-    IDLE_PERIODS
+    IDLE_PERIODS,
+    /// The only fault is a gray failure, during which the outage and the latency are measured.
+    SURVIVAL_FIGURES
   }
 
   /// The faults of a run.

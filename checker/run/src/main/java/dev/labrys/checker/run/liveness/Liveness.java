@@ -7,7 +7,6 @@ import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.history.Interval;
 import dev.labrys.history.record.Entry;
-import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.Request;
 import dev.labrys.history.record.RunEvents;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Checks the rule of liveness: while a majority is healthy and connected and the other nodes can't
 /// disturb it, the cluster must meet its obligations within the recovery bound.
@@ -115,7 +115,10 @@ public final class Liveness {
           .filter(window -> !windows.contains(window))
           .forEach(window -> judge(new Ledger(events, window, group.name())));
     }
-    windows.forEach(this::checkLeaderStays);
+    Optional<CheckResult> leadership = new DeposedLeaders(events, health).check(windows);
+    leadership
+        .filter(result -> result.violation().isPresent())
+        .ifPresent(result -> violations.putIfAbsent("leadership", result));
     checkStarts();
     events.entries(Entry.OutageLimited.class).forEach(this::checkOutages);
     Optional<Window> last = health.windowUntil(events.loadEndNanos());
@@ -137,7 +140,7 @@ public final class Liveness {
       checkAnswers().ifPresent(result -> violations.put("requests", result));
     }
     if (violations.isEmpty() && undecided.isEmpty()) {
-      return List.of(met(windows));
+      return Stream.concat(Stream.of(met(windows)), leadership.stream()).toList();
     }
     return violations.isEmpty()
         ? List.of(
@@ -310,71 +313,6 @@ public final class Liveness {
                           evidence)
                       .since(outage.fromNanos())));
         });
-  }
-
-  /// Checks that faulty links do not depose a leader that keeps a healthy majority. Only a
-  /// simulation records how an election began.
-  private void checkLeaderStays(Window window) {
-    long calmNanos = window.fromNanos() - Ledger.STABLE_ELECTIONS * record.setup().electionNanos();
-    List<RecordedFault> faults =
-        events.faults().stream()
-            .filter(fault -> fault.overlaps(calmNanos, window.toNanos() - 1))
-            .toList();
-    if (window.isWhole()
-        || !faults.stream()
-            .allMatch(fault ->
-                !fault.fault().links().isEmpty() && fault.startNanos() == window.fromNanos())
-        || health
-            .windows(calmNanos, window.fromNanos(), window.fromNanos() - calmNanos)
-            .isEmpty()) {
-      return;
-    }
-    List<NodePeriod> leaderships = events.leaderships();
-    for (NodePeriod old : leaderships) {
-      if (old.interval().fromNanos() <= calmNanos
-          && old.interval().toNanos() > window.fromNanos()
-          && window.leaders().contains(old.node())) {
-        leaderships.stream()
-            .filter(
-                next -> next.term() > old.term() && next.interval().fromNanos() < window.toNanos())
-            .min(Comparator.comparingLong(NodePeriod::term))
-            .ifPresent(next ->
-                disruptor(old, faults)
-                    .ifPresent(node ->
-                        violations.putIfAbsent("leadership", deposed(old, node, next, window))));
-      }
-    }
-  }
-
-  /// Returns a node that lost its link to a leader, and forced an election on the others. One that
-  /// has won a pre-vote is no disruptor: a majority had not heard from the leader either.
-  private Optional<String> disruptor(NodePeriod leader, List<RecordedFault> faults) {
-    return events.all(Entry.ElectionForced.class).stream()
-        .filter(election ->
-            election.entry().term() > leader.term()
-                && election.nanos() <= leader.interval().toNanos())
-        .map(election -> election.entry().node())
-        .findFirst()
-        .filter(node ->
-            faults.stream()
-                .anyMatch(fault -> fault.fault().links().contains(leader.node() + ">" + node)));
-  }
-
-  private static CheckResult deposed(
-      NodePeriod old, String disruptor, NodePeriod next, Window window) {
-    long nanos = next.interval().fromNanos();
-    String evidence =
-        "%s lost its link to the leader %s, and deposed it without a pre-vote, although %2$s had healthy links to a majority; %s was elected in term %d at %s"
-            .formatted(disruptor, old.node(), next.node(), next.term(), Timed.seconds(nanos));
-    return new CheckResult.Violated(
-        CHECKER,
-        new Violation(
-                "leadership",
-                Violation.Kind.UNSTABLE_LEADERSHIP,
-                List.of(old.node(), disruptor),
-                nanos,
-                evidence)
-            .since(window.fromNanos()));
   }
 
   /// Checks that a node that promises to answer every request has done so. The history does not

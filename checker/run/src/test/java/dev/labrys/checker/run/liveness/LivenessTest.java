@@ -18,6 +18,7 @@ import dev.labrys.history.record.Request;
 import dev.labrys.history.record.Resource;
 import dev.labrys.history.record.RunHistory;
 import dev.labrys.history.record.Tolerance;
+import dev.labrys.sdk.node.Feature;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,31 @@ final class LivenessTest {
 
     assertThat(verdict(Status.VALID))
         .startsWith("judged 13.00 s of 14.00 s, 7.00 s of it with a minority away");
+  }
+
+  @Test
+  void saysThatADeposedLeaderGoesUnnoticedWithoutMessages() {
+    run = RunScript.promising(Tolerance.PARTIAL_PARTITIONS);
+    until(6, this::serve);
+    long cut =
+        run.inject(
+            new FaultDescription(
+                "cut",
+                "cut",
+                List.of("n1", "n2"),
+                List.of("n1>n2", "n2>n1"),
+                Set.of(FaultEffect.CUTS_LINKS),
+                0));
+    until(13, this::serve);
+    run.heal(cut);
+    until(14, this::serve);
+    run.phase(Entry.Phase.QUIET);
+    assertThat(Liveness.check(run.recorder().toRecord()))
+        .extracting(CheckResult::label)
+        .containsExactly("valid", "unchecked");
+
+    run.record(new Entry.FeatureReported(Feature.MESSAGES));
+    verdict(Status.VALID);
   }
 
   @ParameterizedTest
