@@ -28,6 +28,26 @@ import org.junit.jupiter.api.Assumptions;
 record Hosts(Path folder, String id, String network) implements AutoCloseable {
   static final int COUNT = 3;
 
+  /// A plan with each fault of clocks and disks that needs the tracer. A node exits at a disk
+  /// error, so that comes last.
+  static final String TRACED_FAULTS =
+      """
+      plan:
+        - when: operations=20
+          fault: stall-timers:target=leader
+          during: [{when: election, within: 30s, wait: 500ms}]
+        - {when: operations=20, fault: "clock-jump:target=n1", for: 2s}
+        - {when: operations=20, fault: "clock-drift:target=n2", for: 2s}
+        - {when: operations=20, fault: "clock-strobe:target=n3", for: 2s}
+        - {when: operations=20, fault: "disk-slow:target=n1", for: 2s}
+        - {when: operations=20, fault: "disk-stall:target=n2", for: 2s}
+        - {when: operations=20, fault: "disk-error:target=n3", for: 2s}
+      end: {quiet: until-recovered}
+      """;
+
+  static final String TRACED_FAULT_COUNTS =
+      "1 clock-drift, 1 clock-jump, 1 clock-strobe, 1 disk-error, 1 disk-slow, 1 disk-stall, 1 stall-timers";
+
   /// Starts hosts whose services run the given commands.
   static Hosts start(Path folder, Service service) throws IOException {
     return start(folder, Optional.of(service));
@@ -114,7 +134,8 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
     for (String command : List.of("start", "kill", "pause", "resume")) {
       text.append("  %s: sh %s %1$s %s {node}\n".formatted(command, scriptFile(), folder));
     }
-    text.append("  log: cat %s/{node}.log\n".formatted(folder)).append(more);
+    text.append("  pid: cat %s/{node}.pid\n  log: cat %1$s/{node}.log\n".formatted(folder))
+        .append(more);
     return Files.writeString(folder.resolve("hosts.yaml"), text);
   }
 

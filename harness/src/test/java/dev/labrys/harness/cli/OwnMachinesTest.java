@@ -102,6 +102,16 @@ final class OwnMachinesTest {
 
   @Test
   @Tag("night-clusters")
+  void faultsOfClocksAndDisksNeedNoRoot() throws IOException {
+    try (Hosts hosts = Hosts.start(folder)) {
+      assertThat(Hosts.output(run(hosts, "etcd", "guest", Hosts.TRACED_FAULTS, "--time", "3m")))
+          .contains("\nVALID  ", Hosts.TRACED_FAULT_COUNTS);
+      hosts.awaitClean();
+    }
+  }
+
+  @Test
+  @Tag("night-clusters")
   void hostsMayShareTheirFolder() throws IOException {
     try (Hosts hosts = Hosts.start(folder)) {
       String shared = hosts.all("root@%2$s:" + Files.createDirectory(folder.resolve("shared")));

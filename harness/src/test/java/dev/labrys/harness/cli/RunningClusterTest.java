@@ -129,6 +129,28 @@ final class RunningClusterTest {
     }
   }
 
+  @Test
+  void tracesServersOnlyWithConsent() throws IOException {
+    try (Hosts hosts = Hosts.start(folder, RunningClusterTest::etcd)) {
+      Address first = new Address(hosts.address(1), 2379);
+      await(() -> post(first, "/v3/kv/put", "{\"key\":\"%s\",\"value\":\"%1$s\"}", "labrys"));
+      Path plan = Files.writeString(folder.resolve("plan.yaml"), Hosts.TRACED_FAULTS);
+      String[] options = {"--time", "3m", "--faults", plan.toString()};
+      String consent = "allow-faults: hosts\n";
+
+      CommandLineResult refused = run(hosts.describe("etcd", 2379, consent), options);
+      CommandLineResult traced =
+          run(hosts.describe("etcd", 2379, consent + "allow-tracing: hosts\n"), options);
+
+      assertThat(refused.err()).contains("allow-tracing");
+      assertThat(traced.out())
+          .as(traced.err())
+          .startsWith("VALID  ")
+          .contains(Hosts.TRACED_FAULT_COUNTS);
+      hosts.awaitClean();
+    }
+  }
+
   private CommandLineResult run(Path file, String... options) {
     List<String> arguments =
         new ArrayList<>(List.of("run", file.toString(), "--workload", "register"));
