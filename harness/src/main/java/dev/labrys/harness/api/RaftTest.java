@@ -2,26 +2,41 @@ package dev.labrys.harness.api;
 
 import dev.labrys.checker.Status;
 import dev.labrys.cluster.ClientFactory;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeFault;
-import dev.labrys.harness.cli.Labrys;
-import dev.labrys.harness.cli.terminal.ExitCode;
-import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.YamlReader;
+import dev.labrys.harness.campaign.Deadline;
+import dev.labrys.harness.campaign.Monitor;
+import dev.labrys.harness.experiment.Drivers;
+import dev.labrys.harness.experiment.Run;
+import dev.labrys.harness.experiment.RunText;
+import dev.labrys.harness.experiment.spec.ClusterSelection;
+import dev.labrys.harness.experiment.spec.KnownFinding;
+import dev.labrys.harness.report.Layout;
+import dev.labrys.harness.report.StoryText;
+import dev.labrys.harness.report.SummaryText;
+import dev.labrys.harness.results.PublishedResults;
 import dev.labrys.harness.results.RunIndex;
+import dev.labrys.harness.systemfile.TestSetting;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.history.PublicApi;
+import dev.labrys.history.Seed;
 import dev.labrys.workload.Workload;
 import dev.labrys.workload.Workloads;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -31,161 +46,278 @@ import java.util.stream.Stream;
 /// RaftTest.of("etcd").nodes(3).workload(new Tickets()).faults("partition,kill").run().assertValid();
 /// ```
 ///
-/// [#run] and [#hunt] are the commands of the same names, with their defaults, output and reports.
-/// They execute in this process. A saved run names each object by its class, so that `labrys
-/// replay` and `labrys shrink` can create it again. An object must therefore be a record of plain
-/// values, or belong to a static class without fields.
+/// [#run] and [#hunt] have the same defaults and reports as the commands of those names. A saved
+/// run names each object by its class, so that `labrys replay` and `labrys shrink` can create it
+/// again. An object must therefore be a record of plain values, or belong to a static class without
+/// fields.
 ///
-/// A test is immutable: each method returns a changed copy.
+/// A test is immutable: each method returns a changed copy, and a later choice replaces an earlier
+/// one.
 @PublicApi
 public final class RaftTest {
-  private final List<String> arguments;
-  private final List<String> faults;
-  private final List<NodeFault> ownFaults;
-  private final Path directory;
+  private static final Monitor LOG =
+      new Monitor() {
+        @Override
+        public void log(String message) {
+          System.err.println("labrys: " + message);
+        }
+      };
 
-  private RaftTest(
-      List<String> arguments, List<String> faults, List<NodeFault> ownFaults, Path directory) {
-    this.arguments = arguments;
-    this.faults = faults;
-    this.ownFaults = ownFaults;
-    this.directory = directory;
+  private final Choices choices;
+
+  /// The choices of a test. They are changed only before the test is created.
+  private static final class Choices {
+    /// The [fields][ClusterSelection#FIELDS] that have one value.
+    final Map<String, String> cluster = new LinkedHashMap<>();
+
+    final Map<String, String> systemSettings = new LinkedHashMap<>();
+    final List<String> java = new ArrayList<>();
+    final List<String> ownFaults = new ArrayList<>();
+    final List<KnownFinding> known = new ArrayList<>();
+    final Set<HuntRequest.Option> options = EnumSet.noneOf(HuntRequest.Option.class);
+    TestSettings settings = TestSettings.NONE;
+    List<String> scenarios = List.of();
+    Optional<String> faults = Optional.empty();
+    Optional<Long> seed = Optional.empty();
+    Optional<Long> runs = Optional.empty();
+    Path directory = Path.of(RunIndex.DEFAULT_DIRECTORY);
+  }
+
+  /// The changes that lead to [#choices], from which the choices of a copy are made.
+  private final Consumer<Choices> changes;
+
+  private RaftTest(Consumer<Choices> changes) {
+    this.changes = changes;
+    this.choices = new Choices();
+    changes.accept(choices);
+  }
+
+  private RaftTest change(Consumer<Choices> change) {
+    return new RaftTest(changes.andThen(change));
   }
 
   /// Returns the default test of a built-in system, a system file or a cluster file.
   public static RaftTest of(String system) {
-    return new RaftTest(List.of(system), List.of(), List.of(), Path.of(RunIndex.DEFAULT_DIRECTORY));
+    return new RaftTest(all -> all.cluster.put("system", system));
   }
 
   /// Selects one of Labrys's own workloads, such as `bank` or `register:keys=5`.
   public RaftTest workload(String name) {
-    return option("--workload", name);
+    return with(TestSetting.WORKLOAD, name);
   }
 
   public RaftTest workload(Workload workload) {
     boolean isBuiltIn =
         Workloads.BUILT_IN.members().stream()
             .anyMatch(each -> each.getClass() == workload.getClass());
-    return (isBuiltIn ? this : with(workload)).workload(workload.name());
+    return (isBuiltIn ? this : using(workload)).workload(workload.name());
   }
 
   /// Replaces the client of the system. The test then needs real nodes.
   public RaftTest client(ClientFactory client) {
-    return with(client);
+    return using(client);
   }
 
   /// Replaces the default faults of a run, as `--faults` does. A hunt draws its own.
   public RaftTest faults(String kinds) {
-    return new RaftTest(arguments, plus(faults, kinds), ownFaults, directory);
+    return change(all -> all.faults = Optional.of(kinds));
   }
 
   /// Adds a fault of your own to the others. The test then needs real nodes.
   public RaftTest fault(NodeFault fault) {
-    return new RaftTest(with(fault).arguments, faults, plus(ownFaults, fault), directory);
+    return using(fault).change(all -> all.ownFaults.add("command:name=" + fault.name()));
+  }
+
+  private RaftTest using(Object object) {
+    String reference = JavaCode.of(object).toString();
+    return change(all -> all.java.add(reference));
   }
 
   public RaftTest nodes(int count) {
-    return option("--nodes", count);
+    return change(all -> all.cluster.put("nodes", Integer.toString(count)));
   }
 
-  /// Selects `processes`, `containers` or `simulation`.
-  public RaftTest deploy(String kind) {
-    return option("--deploy", kind);
+  public RaftTest deploy(Deployment deployment) {
+    return change(all -> all.cluster.put("deploy", deployment.toString()));
+  }
+
+  /// Starts the nodes on other machines, through SSH.
+  public RaftTest hosts(String... names) {
+    String list = String.join(",", names);
+    return change(all -> all.cluster.put("hosts", list));
+  }
+
+  /// Selects the container image of the nodes, or a Dockerfile.
+  public RaftTest image(String name) {
+    return change(all -> all.cluster.put("image", name));
+  }
+
+  /// Selects how network faults are injected, as `--links` does.
+  public RaftTest links(String kind) {
+    return change(all -> all.cluster.put("links", kind));
   }
 
   /// Changes a setting of the system.
   public RaftTest set(String key, Object value) {
-    return option("--set", key + "=" + value);
+    String text = value.toString();
+    return change(all -> all.systemSettings.put(key, text));
+  }
+
+  /// Changes a setting of the test, as in `with(TestSetting.RATE, 50.0)`.
+  ///
+  /// @throws IllegalArgumentException if the value is out of range
+  public <T> RaftTest with(TestSetting<T> setting, T value) {
+    return change(all -> all.settings = all.settings.with(setting, value));
   }
 
   /// Sets the duration of a run's load, or the time limit of a hunt.
   public RaftTest time(Duration time) {
-    return option("--time", time.toMillis() + "ms");
+    return with(TestSetting.TIME, time);
   }
 
   public RaftTest seed(long seed) {
-    return option("--seed", seed);
+    return change(all -> all.seed = Optional.of(seed));
+  }
+
+  /// Stops at the first violation.
+  public RaftTest failFast() {
+    return change(all -> all.options.add(HuntRequest.Option.FAIL_FAST));
+  }
+
+  /// Limits a hunt to a number of runs. With a seed, a simulated hunt is then repeatable.
+  public RaftTest runs(long count) {
+    return change(all -> all.runs = Optional.of(count));
+  }
+
+  /// Limits a hunt to some scenarios.
+  public RaftTest scenarios(String... names) {
+    List<String> list = List.of(names);
+    return change(all -> all.scenarios = list);
+  }
+
+  /// Lets a hunt count a known finding without failing, as `--ignore` does.
+  public RaftTest ignore(String finding) {
+    return change(all -> all.known.add(KnownFinding.parse(YamlReader.read(finding))));
   }
 
   /// Sets the directory below which results are saved, instead of `runs`.
-  public RaftTest savingTo(Path other) {
-    return new RaftTest(arguments, faults, ownFaults, other);
-  }
-
-  /// Adds any other option of `labrys run` or `labrys hunt`, such as `option("--runs", 500)`.
-  public RaftTest option(String name, Object value) {
-    return new RaftTest(plus(arguments, name + "=" + value), faults, ownFaults, directory);
-  }
-
-  private RaftTest with(Object object) {
-    return option("--java", JavaCode.of(object));
+  public RaftTest savingTo(Path directory) {
+    return change(all -> all.directory = directory);
   }
 
   /// Performs one run.
   ///
   /// @throws IllegalStateException if the test can't be performed; the message says why
   public Result run() {
-    Stream<String> commands = ownFaults.stream().map(fault -> "command:name=" + fault.name());
-    String all = Stream.concat(faults.stream(), commands).collect(Collectors.joining(","));
-    return (faults.isEmpty() ? this : option("--faults", all)).execute("run");
+    Optional<String> faults =
+        choices.faults.map(kinds ->
+            Stream.concat(Stream.of(kinds), choices.ownFaults.stream())
+                .collect(Collectors.joining(",")));
+    return execute(drivers -> {
+      Run run =
+          new RunRequest(cluster(), choices.settings, faults, seedOrRandom(), choices.directory)
+              .prepare(drivers, LOG)
+              .endingAtViolation(choices.options.contains(HuntRequest.Option.FAIL_FAST));
+      ReportedRun reported = ReportedRun.perform(run, (_, _) -> {});
+      Path folder = run.folder().path();
+      return new Result(
+          reported.result().conclusion().status(),
+          folder,
+          RunText.of(reported.report(), run.experiment(), folder, Layout.Style.PLAIN).toString());
+    });
   }
 
   /// Searches for violations with many randomized runs, and shrinks those found in simulation.
   ///
   /// @throws IllegalStateException if the test can't be performed; the message says why
   public Result hunt() {
-    if (!faults.isEmpty()) {
+    if (choices.faults.isPresent() || choices.settings.find(TestSetting.ROUTE).isPresent()) {
       throw new IllegalStateException(
-          "a hunt draws its own faults; restrict them with option(\"--scenario\", NAMES)");
+          "a hunt draws its own faults and routes; restrict them with scenarios(…)");
     }
-    return execute("hunt");
+    return execute(drivers -> {
+      HuntRequest request = huntRequest();
+      PublishedResults published =
+          request.perform(request.prepare(drivers, LOG), drivers, LOG, Deadline.none());
+      SummaryText text = new SummaryText(published.summary(UnaryOperator.identity()));
+      String story =
+          text.summary().failures().stream()
+              .findFirst()
+              .map(first -> StoryText.of(first.story()) + "\n")
+              .orElse("");
+      return new Result(
+          published.results().status(),
+          published.folder().path(),
+          story
+              + text.terminal(
+                  published.describePage(UnaryOperator.identity()), Layout.Style.PLAIN));
+    });
   }
 
-  private Result execute(String command) {
-    try {
-      // Concurrent tests must each find their own results.
-      Path out = Files.createTempDirectory(Files.createDirectories(directory), "test-");
-      ByteArrayOutputStream text = new Transcript();
-      PrintStream stream = new PrintStream(text, true, StandardCharsets.UTF_8);
-      int code =
-          Labrys.run(
-              new Terminal(
-                  new Terminal.Streams(InputStream.nullInputStream(), stream, stream),
-                  Set.of(),
-                  Path.of("")),
-              Stream.concat(Stream.of(command, "--out=" + out), arguments.stream())
-                  .toArray(String[]::new));
-      RunIndex.writePage(directory);
-      String output = text.toString(StandardCharsets.UTF_8);
-      return RunIndex.list(out).entrySet().stream()
-          .flatMap(listed ->
-              listed.getValue().verdict().stream()
-                  .filter(status -> ExitCode.of(status).code() == code)
-                  .map(status -> new Result(status, listed.getKey(), output)))
-          .findFirst()
-          .orElseThrow(() -> new IllegalStateException("the test has no verdict:\n" + output));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private HuntRequest huntRequest() {
+    TestSettings shared = choices.settings.without(TestSetting.WORKLOAD).without(TestSetting.TIME);
+    List<String> workloads = choices.settings.find(TestSetting.WORKLOAD).stream().toList();
+    List<String> arguments = new ArrayList<>();
+    choices.cluster.forEach((name, value) ->
+        arguments.addAll(name.equals("system") ? List.of(value) : List.of("--" + name, value)));
+    assignments().forEach(value -> arguments.addAll(List.of("--set", value)));
+    choices.java.forEach(value -> arguments.addAll(List.of("--java", value)));
+    choices.scenarios.forEach(value -> arguments.addAll(List.of("--scenario", value)));
+    choices.known.forEach(value -> arguments.addAll(List.of("--ignore", value.toString())));
+    choices
+        .settings
+        .without(TestSetting.TIME)
+        .texts()
+        .forEach((name, value) -> arguments.addAll(List.of("--" + name, value)));
+    return new HuntRequest(
+        cluster(),
+        shared,
+        new HuntBudget(
+            choices.settings.find(TestSetting.TIME),
+            choices.runs,
+            1,
+            seedOrRandom(),
+            Optional.empty()),
+        choices.scenarios,
+        workloads,
+        choices.known,
+        choices.options,
+        Optional.empty(),
+        choices.directory,
+        arguments);
   }
 
-  private static <T> List<T> plus(List<T> items, T item) {
-    return Stream.concat(items.stream(), Stream.of(item)).toList();
+  private ClusterSelection cluster() {
+    return ClusterSelection.parse(
+        choices.cluster, Map.of("set", assignments(), "java", choices.java), Path.of(""));
   }
 
-  /// Keeps what a command prints, and shows it as well.
-  private static final class Transcript extends ByteArrayOutputStream {
-    @Override
-    public synchronized void write(byte[] bytes, int offset, int length) {
-      super.write(bytes, offset, length);
-      System.out.write(bytes, offset, length);
+  private List<String> assignments() {
+    return choices.systemSettings.entrySet().stream()
+        .map(each -> each.getKey() + "=" + each.getValue())
+        .toList();
+  }
+
+  private long seedOrRandom() {
+    return choices.seed.orElseGet(() -> Seed.random().number());
+  }
+
+  private interface Execution {
+    Result perform(Drivers drivers) throws IOException;
+  }
+
+  private static Result execute(Execution execution) {
+    try (Drivers drivers = new Drivers()) {
+      return execution.perform(drivers);
+    } catch (IOException | InvalidInputException | UnsupportedOperationException e) {
+      throw new IllegalStateException("the test has no verdict: " + e.getMessage(), e);
     }
   }
 
   /// The verdict of a run or a hunt.
   ///
   /// @param folder the directory with its `results.json` and its report
-  /// @param output what the command has printed
+  /// @param output the story of its first violation, if any, and its summary
   public record Result(Status status, Path folder, String output) {
     /// Throws an [AssertionError] with the output, unless the verdict is valid.
     public void assertValid() {

@@ -2,6 +2,7 @@ package dev.labrys.harness.campaign;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Isolation;
 import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.Experiment;
@@ -216,7 +217,7 @@ public final class Campaign {
     } catch (IOException e) {
       return failure(Tally.ofFailure(run.id(), String.valueOf(e.getMessage())), deadline);
     } catch (RuntimeException | Error e) {
-      return failure(Tally.EMPTY.withProblem(run.id() + ": " + e), deadline);
+      return failure(Tally.EMPTY.withProblem(run.id() + ": " + Isolation.describe(e)), deadline);
     }
   }
 

@@ -13,6 +13,7 @@ import dev.labrys.simulator.api.SimulatedSystem;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// A group of equivalent violations from any number of runs.
@@ -77,14 +78,15 @@ public record Finding(
   }
 
   static Finding of(
-      Violation violation, RunId run, Experiment experiment, RunEvents events, Triage triage) {
+      Violation violation,
+      RunId run,
+      Experiment experiment,
+      RunEvents events,
+      Supplier<Triage.Attribution> triage) {
     KnownFindings accepted = experiment.huntContext().known();
     Circumstances circumstances = Circumstances.of(violation, events);
     Optional<KnownFinding> known = accepted.match(violation, circumstances);
-    Triage.Attribution attribution =
-        known.isPresent()
-            ? Triage.Attribution.NONE
-            : triage.attribute(violation, experiment, events);
+    Triage.Attribution attribution = known.isPresent() ? Triage.Attribution.NONE : triage.get();
     Optional<String> cause = attribution.cause();
     // A missing sync has many symptoms, and would hide other causes of them.
     boolean hasLostChanges =

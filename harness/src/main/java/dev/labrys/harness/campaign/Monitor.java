@@ -1,6 +1,7 @@
 package dev.labrys.harness.campaign;
 
 import java.io.Closeable;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -10,6 +11,11 @@ public interface Monitor {
 
   /// Shows a message.
   default void log(String message) {}
+
+  /// Returns a path as messages should show it.
+  default Path displayPath(Path path) {
+    return path;
+  }
 
   /// Shows a new finding, as soon as it is saved.
   default void found(Finding finding, Optional<Reproduction> run) {}

@@ -2,6 +2,7 @@ package dev.labrys.harness.campaign;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.experiment.RunReporter;
+import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.JsonFiles;
 import dev.labrys.harness.experiment.store.Replay;
@@ -67,7 +68,7 @@ public record Reproduction(
         hints.stream().map(hint -> "Hint: " + hint).toList(),
         StandardOpenOption.APPEND);
     JsonFiles.write(folder.hints(), new RunFolder.Hints(story.violation().id(), hints));
-    RunReporter.check(folder);
+    RunReporter.write(folder, RunResult.of(folder));
     return new Reproduction(experiment, folder, story.withHints(hints), source);
   }
 

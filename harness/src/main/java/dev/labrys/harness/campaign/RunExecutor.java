@@ -1,5 +1,6 @@
 package dev.labrys.harness.campaign;
 
+import dev.labrys.checker.result.Isolation;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.cluster.Deployment;
@@ -13,7 +14,6 @@ import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunFolder;
-import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Story;
 import dev.labrys.history.record.Guarantee;
 import java.io.IOException;
@@ -54,7 +54,7 @@ public final class RunExecutor {
   /// The folders to which results refer, which are never deleted.
   private final Set<RunFolder> published = ConcurrentHashMap.newKeySet();
 
-  private final Set<String> workerWarnings = new ConcurrentSkipListSet<>();
+  private final Set<String> warnings = new ConcurrentSkipListSet<>();
   private final AtomicBoolean hasFailed = new AtomicBoolean();
   private final PatchedReplayer replayer;
   private final Triage triage;
@@ -128,23 +128,50 @@ public final class RunExecutor {
             .stoppingWhen(deadline::isOver);
     activeRuns.add(run);
     try {
-      RunReport _ = run.perform();
-      if (isKept.test(run.result())) {
+      RunResult result = run.perform();
+      if (isKept.test(result)) {
         discard(experiment);
         kept.put(experiment, folder);
+        report(folder, result);
       }
-      return run.result();
+      return result;
     } catch (IOException e) {
-      if (deadline.isOver() || hasFailed.getAndSet(true)) {
+      if (!keepsFailure(folder, deadline)) {
         throw e;
       }
-      published.add(folder);
       throw new IOException("%s\nits files are in %s".formatted(e.getMessage(), folder.path()), e);
+    } catch (RuntimeException | Error e) {
+      if (!keepsFailure(folder, deadline)) {
+        throw e;
+      }
+      throw new IllegalStateException(
+          "%s; the files of the run are in %s".formatted(Isolation.describe(e), folder.path()), e);
     } finally {
       activeRuns.remove(run);
       if (!kept.containsValue(folder)) {
         delete(folder);
       }
+    }
+  }
+
+  /// Keeps the folder of a failed run if it is the first, or has a history that may prove a bug.
+  private boolean keepsFailure(RunFolder folder, Deadline deadline) {
+    boolean isKept =
+        !deadline.isOver() && (!hasFailed.getAndSet(true) || Files.exists(folder.history()));
+    if (isKept) {
+      published.add(folder);
+    }
+    return isKept;
+  }
+
+  /// Writes the report of a run. Its result stands even if that fails.
+  private void report(RunFolder folder, RunResult result) {
+    try {
+      stories.put(
+          folder,
+          RunReporter.write(folder, result).stories().stream().map(Story::withoutContext).toList());
+    } catch (IOException | RuntimeException e) {
+      warnings.add("the report of a run could not be written: " + e);
     }
   }
 
@@ -155,11 +182,7 @@ public final class RunExecutor {
       RunFolder folder = kept.get(experiment);
       if (folder == null) {
         folder = RunFolder.create(parent, experiment.name(), Instant.now());
-        stories.put(
-            folder,
-            Run.of(experiment, folder, drivers).perform().stories().stream()
-                .map(Story::withoutContext)
-                .toList());
+        report(folder, Run.of(experiment, folder, drivers).perform());
         kept.put(experiment, folder);
       }
       published.add(folder);
@@ -170,16 +193,17 @@ public final class RunExecutor {
   /// Returns the stories of a kept run.
   List<Story> stories(RunFolder folder) throws IOException {
     List<Story> known = stories.get(folder);
-    return known == null ? RunReporter.check(folder).stories() : known;
+    return known == null ? RunReporter.write(folder, RunResult.of(folder)).stories() : known;
   }
 
   /// Repeats a run, and returns whether it showed the violation. The first such run is kept.
   boolean repeat(Experiment experiment, Violation.Id id) throws IOException {
     RunFolder folder = RunFolder.create(parent, experiment.name(), Instant.now());
-    boolean isRepeated =
-        Run.of(experiment, folder, drivers).perform().violations().stream()
-            .anyMatch(violation -> violation.id().equals(id));
-    if (!isRepeated || kept.putIfAbsent(experiment, folder) != null) {
+    RunResult result = Run.of(experiment, folder, drivers).perform();
+    boolean isRepeated = result.violation(id).isPresent();
+    if (isRepeated && kept.putIfAbsent(experiment, folder) == null) {
+      report(folder, result);
+    } else {
       delete(folder);
     }
     return isRepeated;
@@ -196,6 +220,7 @@ public final class RunExecutor {
   /// Deletes a folder, unless it is published, or has the thread dump of a run that hung.
   private void delete(RunFolder folder) throws IOException {
     if (!published.contains(folder) && !Files.exists(folder.threadDump())) {
+      stories.remove(folder);
       FileTrees.delete(folder.path());
     }
   }
@@ -226,13 +251,13 @@ public final class RunExecutor {
 
   /// Returns a worker, which the caller must close.
   public Worker worker() {
-    return new Worker(drivers, workerWarnings::add);
+    return new Worker(drivers, warnings::add);
   }
 
   /// Returns warnings about what has slowed the runs, or kept violations from being attributed to
   /// known bugs.
   List<String> warnings() {
-    return Stream.of(workerWarnings, replayer.warnings(), triage.warnings())
+    return Stream.of(warnings, replayer.warnings(), triage.warnings())
         .flatMap(Collection::stream)
         .toList();
   }

@@ -1,7 +1,5 @@
 package dev.labrys.harness.campaign;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.coverage.Coverage;
@@ -49,7 +47,7 @@ public record Statistics(
     long overloadedRuns,
     List<Trend> trends,
     Performance performance,
-    @JsonSetter(nulls = Nulls.AS_EMPTY) List<Survival> survivals) {
+    List<Survival> survivals) {
   public static final Statistics NONE =
       new Statistics(
           List.of(),

@@ -4,11 +4,11 @@ import dev.labrys.checker.run.liveness.Availability;
 import dev.labrys.checker.run.liveness.Health;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Client;
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentBuilder;
 import dev.labrys.harness.report.Seconds;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.history.Interval;
 import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RecordedFault;
@@ -42,7 +42,7 @@ public record Survival(
       ClusterPlan cluster,
       GrayFailure failure,
       Capabilities capabilities,
-      Tuning tuning,
+      TestSettings testSettings,
       Optional<Duration> maxOutage) {
     if (cluster.nodes() < failure.minNodes()) {
       throw new UnsupportedOperationException("it needs %d nodes".formatted(failure.minNodes()));
@@ -63,7 +63,7 @@ public record Survival(
         .ifPresent(consent -> {
           throw new UnsupportedOperationException("it would take the majority; " + consent);
         });
-    Duration recovery = cluster.recovery(tuning);
+    Duration recovery = cluster.recovery(testSettings);
     Plan plan =
         GrayFailure.plan(
             fault,
@@ -76,7 +76,7 @@ public record Survival(
             .name(failure.toString())
             .seed(1)
             .routing(Client.Routing.OWN_NODE)
-            .tuned(tuning)
+            .with(testSettings)
             .lightLoad()
             .nemesis(
                 new Experiment.NemesisPlan(

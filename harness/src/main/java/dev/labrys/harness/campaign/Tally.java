@@ -2,6 +2,7 @@ package dev.labrys.harness.campaign;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.result.Isolation;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.checker.run.excuse.HostStalls;
@@ -10,6 +11,7 @@ import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.history.record.RunEvents;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.StringJoiner;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -62,13 +65,24 @@ public record Tally(
     }
   }
 
-  /// Returns the result of one run.
+  /// Returns the result of one run. If its triage or its statistics fail, its findings still count.
   public static Tally of(RunId run, Experiment experiment, RunResult result, Triage triage) {
+    List<String> problems = new ArrayList<>(result.adapterFailure().stream().toList());
     RunEvents events = result.record().events();
     // A run counts once for a known bug, however many of its symptoms it shows.
     Map<Finding.Key, Finding> distinct = new LinkedHashMap<>();
     for (Violation violation : result.violations()) {
-      Finding finding = Finding.of(violation, run, experiment, events, triage);
+      Finding finding =
+          Finding.of(
+              violation,
+              run,
+              experiment,
+              events,
+              () ->
+                  isolated(
+                      () -> triage.attribute(violation, experiment, events),
+                      Triage.Attribution.NONE,
+                      problems));
       if (distinct.values().stream().noneMatch(finding::isSameOutageAs)) {
         distinct.putIfAbsent(finding.key(), finding);
       }
@@ -96,14 +110,23 @@ public record Tally(
         of(
             run,
             outcome,
-            result.evidence(experiment),
+            isolated(() -> result.evidence(experiment), Evidence.NONE, problems),
             findings,
             undecided,
-            Statistics.of(run, experiment, result));
-    return result
-        .adapterFailure()
-        .map(failure -> tally.withProblem(run + ": " + failure))
-        .orElse(tally);
+            isolated(() -> Statistics.of(run, experiment, result), Statistics.NONE, problems));
+    for (String problem : problems) {
+      tally = tally.withProblem(run + ": " + problem);
+    }
+    return tally;
+  }
+
+  private static <T> T isolated(Supplier<T> part, T fallback, List<String> problems) {
+    return Isolation.call(
+        part,
+        failure -> {
+          problems.add(failure);
+          return fallback;
+        });
   }
 
   /// Returns whether a problem of the host can explain why a run has no verdict. Any check may show

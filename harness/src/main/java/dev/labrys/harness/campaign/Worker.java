@@ -123,7 +123,7 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /// Returns a command with the launcher's class cache, and its tuning of the JIT compilers.
+  /// Returns a command with the launcher's class cache, and its testSettings of the JIT compilers.
   private static List<String> command(SimulatedSystem.Loading loading) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -1,6 +1,5 @@
 package dev.labrys.harness.experiment;
 
-import dev.labrys.harness.report.Seconds;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.Trace;
@@ -8,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -33,8 +33,12 @@ public record Divergence(Optional<Trace.Line> saved, Optional<Trace.Line> replay
             .mapToLong(Trace.Line::nanos)
             .min()
             .orElseThrow();
-    return "the replay diverged from the saved run at %s:\n  saved:  %s\n  replay: %s"
-        .formatted(Seconds.format(nanos, 3), text(saved), text(replayed));
+    return String.format(
+        Locale.ROOT,
+        "the replay diverged from the saved run at %.3f s:\n  saved:  %s\n  replay: %s",
+        nanos / 1e9,
+        text(saved),
+        text(replayed));
   }
 
   private static String text(Optional<Trace.Line> line) {

@@ -1,5 +1,6 @@
 package dev.labrys.harness.experiment;
 
+import dev.labrys.checker.SearchBudget;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
@@ -17,7 +18,6 @@ import dev.labrys.harness.experiment.store.Replay;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.experiment.store.RunSignature;
 import dev.labrys.harness.experiment.store.RunnerMarker;
-import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
@@ -31,6 +31,7 @@ import dev.labrys.workload.OperationRecorder;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -53,18 +54,25 @@ import java.util.stream.IntStream;
 ///    period, in which the cluster must recover.
 /// 5. The remaining faults are healed, the clients stop, and the [Audit] reads all data back. A
 ///    real run then performs the [LinkControl].
-/// 6. [RunReporter] reads the record from the folder, passes it to the checks, and writes the
-///    verdict and the page.
+/// 6. The record is read back from the folder and passed to the checks, which gives the
+///    [RunResult].
 ///
 /// Checks also watch the run while it lasts, but only to decide when it ends. The verdict comes
 /// from the record alone, so `labrys check` reaches the same one later.
 public final class Run {
+  /// The search budget for each part of the history.
+  private static final SearchBudget BUDGET =
+      SearchBudget.standard().withTimeout(Duration.ofMinutes(1));
+
+  /// The budget for a run that has failed, perhaps because judging it took too long.
+  private static final SearchBudget SHORT_BUDGET = BUDGET.withTimeout(Duration.ofSeconds(1));
+
   private final RunContext context;
   private final RunFolder folder;
   private final Driver driver;
   private boolean keepsData;
   private Consumer<Simulation> preparation = _ -> {};
-  private volatile Optional<RunResult> result = Optional.empty();
+
   private Optional<RunTrace> trace = Optional.empty();
 
   private Run(Experiment experiment, RunFolder folder, Drivers drivers) {
@@ -128,6 +136,10 @@ public final class Run {
     return this;
   }
 
+  public Experiment experiment() {
+    return context.experiment();
+  }
+
   public RunFolder folder() {
     return folder;
   }
@@ -149,10 +161,10 @@ public final class Run {
     context.stop();
   }
 
-  /// Performs the run, judges it, and writes all results into its folder. May be called once.
+  /// Performs the run, writes its record into its folder, and judges it. May be called once.
   ///
   /// @throws IOException if the cluster can't be started, or the history can't be written
-  public RunReport perform() throws IOException {
+  public RunResult perform() throws IOException {
     Experiment experiment = context.experiment();
     Progress progress = context.progress();
     boolean hasVirtualTime = experiment.cluster().deployment().has(Guarantee.VIRTUAL_TIME);
@@ -174,20 +186,14 @@ public final class Run {
         folder.deleteNodeData();
       }
       progress.step("judging");
-      RunReporter.Result judged =
-          hasVirtualTime
-              ? RunReporter.checkOwn(folder)
-              : watchdog.judge(() -> RunReporter.checkOwn(folder));
-      result = Optional.of(judged.result());
-      return judged.report();
+      return hasVirtualTime ? judge(BUDGET) : watchdog.judge(() -> judge(BUDGET));
     } catch (IOException | RuntimeException e) {
-      Optional<RunReporter.Result> violated = findViolation(watchdog, e);
+      Optional<RunResult> violated = findViolation(watchdog, e);
       if (violated.isEmpty()) {
         throw e;
       }
       progress.anomaly("the run also failed: " + e.getMessage());
-      result = Optional.of(violated.get().result());
-      return violated.get().report();
+      return violated.get();
     } finally {
       progress.step("");
     }
@@ -205,20 +211,23 @@ public final class Run {
   }
 
   /// Judges what a failed run has recorded; empty unless that proves a new violation.
-  private Optional<RunReporter.Result> findViolation(Watchdog watchdog, Exception failure) {
+  private Optional<RunResult> findViolation(Watchdog watchdog, Exception failure) {
+    if (!Files.exists(folder.history())) {
+      return Optional.empty();
+    }
     try {
-      return Files.exists(folder.history())
-          ? watchdog.judge(() -> RunReporter.checkFailed(folder))
-          : Optional.empty();
+      RunResult result = watchdog.judge(() -> judge(SHORT_BUDGET));
+      return result.newViolations(context.experiment().huntContext()).isEmpty()
+          ? Optional.empty()
+          : Optional.of(result);
     } catch (IOException | RuntimeException e) {
       failure.addSuppressed(e);
       return Optional.empty();
     }
   }
 
-  /// Returns the record and the check results of this run, once it has been performed.
-  public RunResult result() {
-    return result.orElseThrow(() -> new IllegalStateException("the run has not been performed"));
+  private RunResult judge(SearchBudget budget) throws IOException {
+    return RunResult.of(folder, context.experiment().checks(), budget);
   }
 
   /// Writes the experiment and the replay command to the folder.

@@ -1,6 +1,6 @@
 package dev.labrys.harness.experiment;
 
-import dev.labrys.checker.SearchBudget;
+import dev.labrys.checker.result.Isolation;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.RunCheck;
 import dev.labrys.checker.run.audit.AuditCheck;
@@ -8,13 +8,11 @@ import dev.labrys.checker.run.consistency.LostWrites;
 import dev.labrys.checker.run.liveness.Availability;
 import dev.labrys.checker.run.liveness.Health;
 import dev.labrys.checker.run.liveness.Window;
-import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.harness.experiment.spec.AtomicFile;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
 import dev.labrys.harness.experiment.spec.JsonFiles;
-import dev.labrys.harness.experiment.spec.MalformedRunException;
 import dev.labrys.harness.experiment.spec.SourcePaths;
 import dev.labrys.harness.experiment.store.NodeLogs;
 import dev.labrys.harness.experiment.store.Replay;
@@ -38,7 +36,6 @@ import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Timed;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,81 +52,30 @@ import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
-/// Writes the report of a run from only the contents of its folder, whether it has just finished,
-/// was killed, or was copied from another machine.
+/// Explains the result of a run, and writes its page and its `results.json`. Each part is isolated:
+/// if one fails, the report says so, and still has the verdict.
 public final class RunReporter {
-  /// The default budget for each part of a history.
-  private static final SearchBudget DEFAULT_BUDGET =
-      SearchBudget.standard().withTimeout(Duration.ofSeconds(60));
-
-  /// The budget for a run that has failed, perhaps because judging it took too long.
-  private static final SearchBudget SHORT_BUDGET =
-      DEFAULT_BUDGET.withTimeout(Duration.ofSeconds(1));
-
   private RunReporter() {}
 
-  /// The result of a run, as a report and as the record and check results behind it.
-  record Result(RunReport report, RunResult result) {}
-
-  /// Checks a run that this process has performed, with the default budget.
+  /// Writes the report of a run that this process has performed. Its stories quote the source code
+  /// of the system.
   ///
-  /// @throws IOException if `folder` is not a run folder, or can't be read or written
-  public static RunReport check(RunFolder folder) throws IOException {
-    return checkOwn(folder).report();
+  /// @throws IOException if the experiment in `folder` can't be read
+  public static RunReport write(RunFolder folder, RunResult result) throws IOException {
+    return write(folder, result, true);
   }
 
-  static Result checkOwn(RunFolder folder) throws IOException {
-    return check(folder, DEFAULT_BUDGET, true);
-  }
-
-  /// Checks a run that has ended with an exception. It gets a verdict only if it has a new
-  /// violation.
-  static Optional<Result> checkFailed(RunFolder folder) throws IOException {
-    RunRecord record = RunRecord.read(folder.files());
-    RunCheck check = RunCheck.of(record, folder.readExperiment().checks(), SHORT_BUDGET);
-    return RunResult.of(record, check)
-            .newViolations(folder.readExperiment().huntContext())
-            .isEmpty()
-        ? Optional.empty()
-        : Optional.of(report(folder, record, check, true));
-  }
-
-  /// Checks a run of any origin, and writes the verdict into the folder.
-  ///
-  /// @param budget the search budget for each part of the history
-  /// @throws IOException if `folder` is not a run folder, or can't be read or written
-  public static RunReport check(RunFolder folder, SearchBudget budget) throws IOException {
-    return check(folder, budget, false).report();
-  }
-
-  private static Result check(RunFolder folder, SearchBudget budget, boolean isOwnRun)
-      throws IOException {
-    Map<String, Check> checks = isOwnRun ? folder.readExperiment().checks() : folder.checks();
-    if (!Files.isRegularFile(folder.history())) {
-      throw new MalformedRunException(
-          folder.history() + " is missing: the runner was killed before the clients started");
-    }
-    RunRecord record = RunRecord.read(folder.files());
-    try {
-      return report(folder, record, RunCheck.of(record, checks, budget), isOwnRun);
-    } catch (IllegalArgumentException e) {
-      if (isOwnRun) {
-        throw e;
-      }
-      throw new MalformedRunException(
-          "%s can't be checked: %s".formatted(folder.history(), e.getMessage()), e);
-    }
+  /// Replaces the report of a saved run. Such a run may name any path, so no source code is read.
+  public static RunReport rewrite(RunFolder folder, RunResult result) throws IOException {
+    return write(folder, result, false);
   }
 
   /// Returns the report of a run without modifying its folder.
-  public static RunReport read(RunFolder folder) throws IOException {
-    RunRecord record = RunRecord.read(folder.files());
-    return explain(folder, record, RunCheck.of(record, folder.checks(), DEFAULT_BUDGET));
-  }
-
-  private static RunReport explain(RunFolder folder, RunRecord record, RunCheck check)
-      throws IOException {
+  public static RunReport explain(RunFolder folder, RunResult result) throws IOException {
+    RunRecord record = result.record();
+    RunCheck check = result.check();
     ExperimentFile stored = ExperimentFile.read(folder.experiment());
     Experiment experiment = folder.readExperiment();
     RunEvents events = record.events();
@@ -151,7 +97,7 @@ public final class RunReporter {
                 RunReport.Availability.UNMEASURED,
                 failures),
             stalls(events),
-            stored.setup(check),
+            setup(stored, check),
             List.of(),
             new RunReport.Audit(
                 events.start(Entry.Phase.FINAL_READS).orElse(RunReport.NEVER),
@@ -178,17 +124,17 @@ public final class RunReporter {
   /// Computes a part of the report that only presents the run. The verdict does not depend on it,
   /// and must survive its failure.
   private static <T> T present(String name, Supplier<T> part, T fallback, List<String> failures) {
-    try {
-      return part.get();
-    } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-      failures.add("%s could not be shown: %s".formatted(name, e));
-      return fallback;
-    }
+    return Isolation.call(
+        part,
+        failure -> {
+          failures.add("%s could not be shown: %s".formatted(name, failure));
+          return fallback;
+        });
   }
 
-  private static Result report(RunFolder folder, RunRecord record, RunCheck check, boolean isOwnRun)
+  private static RunReport write(RunFolder folder, RunResult result, boolean isOwnRun)
       throws IOException {
-    RunReport report = explain(folder, record, check);
+    RunReport report = explain(folder, result);
     try {
       JsonFiles.write(folder.results(), ResultsFile.of(report));
       report = writePage(folder, report, isOwnRun);
@@ -196,7 +142,7 @@ public final class RunReporter {
       // The verdict stands, whatever becomes of its presentation.
       report = report.withRemark("the report could not be saved: " + e);
     }
-    return new Result(report, RunResult.of(record, check));
+    return report;
   }
 
   private static RunReport writePage(RunFolder folder, RunReport judged, boolean isOwnRun)
@@ -427,5 +373,36 @@ public final class RunReporter {
       }
     }
     return changes;
+  }
+
+  /// Returns all fields and the versions for a report, with keys such as `load.rate`.
+  private static RunReport.Setup setup(ExperimentFile stored, RunCheck check) {
+    List<RunReport.Setting> configuration = flatten("", JsonFiles.tree(stored));
+    configuration.removeIf(setting -> setting.key().startsWith("versions."));
+    List<RunReport.Setting> known = flatten("", JsonFiles.tree(stored.versions()));
+    known.remove(new RunReport.Setting("system", ""));
+    return new RunReport.Setup(
+        configuration, known, check.remarks(), check.invariants().size(), check.coverage());
+  }
+
+  private static List<RunReport.Setting> flatten(String prefix, JsonNode object) {
+    List<RunReport.Setting> settings = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> field : object.properties()) {
+      String key = prefix + field.getKey();
+      JsonNode value = field.getValue();
+      if (value.isObject()) {
+        settings.addAll(flatten(key + ".", value));
+      } else {
+        String text =
+            value.isArray()
+                ? value
+                    .valueStream()
+                    .map(item -> item.isValueNode() ? item.asString() : item.toString())
+                    .collect(Collectors.joining(" "))
+                : value.asString();
+        settings.add(new RunReport.Setting(key, text));
+      }
+    }
+    return settings;
   }
 }

@@ -9,39 +9,41 @@ import dev.labrys.checker.run.RunCheck;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.checker.run.raft.Invariant;
+import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.HuntContext;
+import dev.labrys.harness.experiment.spec.MalformedRunException;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.history.History;
 import dev.labrys.history.record.RunRecord;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
-/// The record of a run and its check results.
-///
-/// @param conclusion the worst of all check results
-/// @param invariants the invariants that were checked
-public record RunResult(
-    Conclusion conclusion,
-    List<CheckResult> checkResults,
-    Set<Invariant> invariants,
-    RunRecord record) {
+/// The record of a run, and what its checks have found. The engine ends here: stories, pages and
+/// statistics are made from a result, and can't change it.
+public record RunResult(RunRecord record, RunCheck check) {
   /// The search budget. A single thread makes counterexamples deterministic and leaves CPUs for
   /// other runs.
   static final SearchBudget BUDGET = new SearchBudget(Duration.ofMinutes(1), 256L << 20, 1);
 
-  public RunResult {
-    checkResults = List.copyOf(checkResults);
+  /// Returns the worst of all check results.
+  public Conclusion conclusion() {
+    return check.conclusion();
+  }
+
+  public List<CheckResult> checkResults() {
+    return check.checkResults();
   }
 
   /// Returns all violations, data loss first.
   public List<Violation> violations() {
-    return CheckResult.violations(checkResults);
+    return CheckResult.violations(checkResults());
   }
 
   /// Returns the violations that `huntContext` does not know, data loss first.
@@ -68,15 +70,15 @@ public record RunResult(
 
   /// Returns the check result that leaves this run without a verdict, if there is one.
   public Optional<CheckResult> obstacle() {
-    Status status = conclusion.status();
+    Status status = conclusion().status();
     return status == Status.VALID || status == Status.INVALID
         ? Optional.empty()
-        : checkResults.stream().filter(result -> result.status() == status).findFirst();
+        : checkResults().stream().filter(result -> result.status() == status).findFirst();
   }
 
   /// Returns the invariant of a violation, if this run had all the events that it needs.
   public Optional<Invariant> invariantOf(Violation violation) {
-    return Invariant.titled(violation.property()).filter(invariants::contains);
+    return Invariant.titled(violation.property()).filter(check.invariants()::contains);
   }
 
   public History history() {
@@ -90,9 +92,9 @@ public record RunResult(
   public Evidence evidence(Experiment experiment) {
     List<String> drawn = experiment.huntContext().drawnSettings();
     Settings settings = experiment.cluster().settings().filter((key, _) -> drawn.contains(key));
-    return Evidence.of(record, settings.assignments(), invariants)
+    return Evidence.of(record, settings.assignments(), check.invariants())
         .plus(
-            conclusion.status() == Status.INVALID
+            conclusion().status() == Status.INVALID
                 ? Evidence.NONE
                 : Evidence.ofAvailability(record.events()));
   }
@@ -106,11 +108,30 @@ public record RunResult(
   ///
   /// @throws IOException if it can't be read
   public static RunResult of(RunFolder folder) throws IOException {
-    RunRecord record = RunRecord.read(folder.files());
-    return of(record, RunCheck.of(record, folder.checks(), BUDGET));
+    return of(folder, BUDGET);
   }
 
-  static RunResult of(RunRecord record, RunCheck check) {
-    return new RunResult(check.conclusion(), check.checkResults(), check.invariants(), record);
+  /// Checks a run of any origin, even one that was killed, without modifying its folder.
+  ///
+  /// @param budget the search budget for each part of the history
+  /// @throws IOException if `folder` is not a run folder, or can't be read
+  public static RunResult of(RunFolder folder, SearchBudget budget) throws IOException {
+    Map<String, Check> checks = folder.checks();
+    if (!Files.isRegularFile(folder.history())) {
+      throw new MalformedRunException(
+          folder.history() + " is missing: the runner was killed before the clients started");
+    }
+    try {
+      return of(folder, checks, budget);
+    } catch (IllegalArgumentException e) {
+      throw new MalformedRunException(
+          "%s can't be checked: %s".formatted(folder.history(), e.getMessage()), e);
+    }
+  }
+
+  static RunResult of(RunFolder folder, Map<String, Check> checks, SearchBudget budget)
+      throws IOException {
+    RunRecord record = RunRecord.read(folder.files());
+    return new RunResult(record, RunCheck.of(record, checks, budget));
   }
 }

@@ -173,7 +173,7 @@ public final class SimulatedRun {
 
   private RunResult judge(Result run) {
     RunRecord record = run.recorder().toRecord();
-    return RunResult.of(
+    return new RunResult(
         record,
         RunCheck.of(
             record, Optional.of(run.raft()), context.workload().checks(), RunResult.BUDGET));

@@ -1,10 +1,10 @@
 package dev.labrys.harness.repro;
 
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentBuilder;
 import dev.labrys.harness.report.Seconds;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
@@ -47,7 +47,7 @@ public final class DeposingDelay {
                   new Plan.Length.Drawn(new TimeRange(nanos, nanos)),
                   List.of())));
     }
-    Duration recovery = cluster.recovery(Tuning.NONE);
+    Duration recovery = cluster.recovery(TestSettings.NONE);
     Step idle =
         Step.of(
                 new Plan.Task.Inject(

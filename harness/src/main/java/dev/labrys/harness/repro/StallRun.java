@@ -3,6 +3,8 @@ package dev.labrys.harness.repro;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Client;
 import dev.labrys.harness.experiment.Run;
+import dev.labrys.harness.experiment.RunReporter;
+import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.Experiment.NemesisPlan;
@@ -46,12 +48,11 @@ public record StallRun(
   /// Performs `run`, whose experiment runs `stall` on `cluster`.
   public static StallRun perform(Run run, ClusterPlan cluster, SleepStall stall)
       throws IOException {
-    RunReport report = run.perform();
+    RunResult result = run.perform();
+    RunReport report = RunReporter.write(run.folder(), result);
     StallTimeline timeline =
         new StallTimeline(
-            cluster.nodeNames(),
-            report.faults(),
-            run.result().record().events().all(Entry.Polled.class));
+            cluster.nodeNames(), report.faults(), result.record().events().all(Entry.Polled.class));
     return new StallRun(cluster, stall, run.folder(), report, timeline);
   }
 

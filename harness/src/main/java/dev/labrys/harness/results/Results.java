@@ -7,6 +7,7 @@ import dev.labrys.harness.campaign.Deadline;
 import dev.labrys.harness.campaign.Finding;
 import dev.labrys.harness.campaign.Goal;
 import dev.labrys.harness.campaign.Shard;
+import dev.labrys.harness.campaign.Statistics;
 import dev.labrys.harness.campaign.Tally;
 import dev.labrys.harness.experiment.spec.JsonFiles;
 import dev.labrys.harness.experiment.spec.KnownFinding;
@@ -75,7 +76,9 @@ public record Results(
   }
 
   public static Results read(Path file) throws IOException {
-    return JsonFiles.read(file, "labrys-summary", VERSION, Results.class);
+    // A new figure must not make a suite forget its earlier nights, so it needs no new version.
+    return JsonFiles.read(
+        file, "labrys-summary", VERSION, Results.class, Map.of("statistics", Statistics.NONE));
   }
 
   /// Returns the verdict: a pass only if nothing is missing, and every part passes.

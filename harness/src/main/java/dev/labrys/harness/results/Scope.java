@@ -2,6 +2,7 @@ package dev.labrys.harness.results;
 
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.VariedSetting;
+import dev.labrys.harness.campaign.Monitor;
 import dev.labrys.harness.campaign.RunExecutor;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
@@ -109,5 +110,18 @@ public record Scope(
             "the patch for the known bug %s does not apply to this version, and was skipped"
                 .formatted(bug))
         .toList();
+  }
+
+  /// Logs the version and each path of the code under test.
+  public static void logSources(ClusterPlan cluster, Drivers drivers, Monitor monitor)
+      throws IOException {
+    drivers
+        .of(cluster)
+        .version()
+        .ifPresent(
+            version -> monitor.log("testing %s %s".formatted(cluster.tested().name(), version)));
+    cluster.sources().values().forEach(path -> monitor.log("testing " + monitor.displayPath(path)));
+    describePlaceholder(cluster).ifPresent(monitor::log);
+    describeRejectedPatches(cluster, drivers).forEach(monitor::log);
   }
 }

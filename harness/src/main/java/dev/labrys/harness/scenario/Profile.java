@@ -2,8 +2,9 @@ package dev.labrys.harness.scenario;
 
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
+import dev.labrys.harness.systemfile.TestSetting;
+import dev.labrys.harness.systemfile.TestSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -76,12 +77,12 @@ enum Profile {
       double phaseLength,
       int phases,
       double maxLength) {
-    Timing with(Tuning chosen) {
-      Optional<Long> bound = chosen.recovery().map(Duration::toNanos);
+    Timing with(TestSettings chosen) {
+      Optional<Long> bound = chosen.find(TestSetting.RECOVERY).map(Duration::toNanos);
       // A client may time out on several failed nodes in turn.
       long timeout =
           chosen
-              .clientTimeout()
+              .find(TestSetting.CLIENT_TIMEOUT)
               .map(Duration::toNanos)
               .orElse(Math.min(timeoutNanos, bound.orElse(Long.MAX_VALUE) / 5));
       return new Timing(

@@ -4,7 +4,6 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
@@ -13,6 +12,7 @@ import dev.labrys.harness.experiment.spec.HuntContext;
 import dev.labrys.harness.experiment.spec.KnownFindings;
 import dev.labrys.harness.experiment.spec.SupportedWorkloads;
 import dev.labrys.harness.systemfile.SystemUnderTest;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.workload.Workload;
@@ -69,8 +69,12 @@ public final class Swarm {
   /// @param restricted the varied settings that are limited to some values
   /// @param workloads the workloads that replace those of the scenarios, if any
   record Choices(
-      List<VariedSetting> restricted, KnownFindings known, Tuning tuning, List<String> workloads) {
-    static final Choices NONE = new Choices(List.of(), KnownFindings.NONE, Tuning.NONE, List.of());
+      List<VariedSetting> restricted,
+      KnownFindings known,
+      TestSettings testSettings,
+      List<String> workloads) {
+    static final Choices NONE =
+        new Choices(List.of(), KnownFindings.NONE, TestSettings.NONE, List.of());
   }
 
   /// Creates a swarm on this machine. A varied setting of `cluster` may list several values,
@@ -96,7 +100,7 @@ public final class Swarm {
         nodes,
         drivers.of(base).capabilities(),
         Scenarios.ALL,
-        new Choices(restricted, known, Tuning.NONE, own));
+        new Choices(restricted, known, TestSettings.NONE, own));
   }
 
   /// Creates a swarm of all scenarios that apply.
@@ -164,20 +168,20 @@ public final class Swarm {
     return new Swarm(cluster, nodes, capabilities, selected, choices);
   }
 
-  /// Returns a swarm of all scenarios whose runs have the values of `tuning`.
+  /// Returns a swarm of all scenarios whose runs have the values of `testSettings`.
   ///
   /// @throws InvalidInputException if one is out of range
-  public Swarm tuned(Tuning tuning) {
-    if (tuning.equals(choices.tuning())) {
+  public Swarm with(TestSettings testSettings) {
+    if (testSettings.equals(choices.testSettings())) {
       return this;
     }
-    Experiment _ = Experiment.builder(cluster).tuned(tuning).build();
+    Experiment _ = Experiment.builder(cluster).with(testSettings).build();
     return new Swarm(
         cluster,
         nodes,
         capabilities,
         Scenarios.ALL,
-        new Choices(choices.restricted(), choices.known(), tuning, choices.workloads()));
+        new Choices(choices.restricted(), choices.known(), testSettings, choices.workloads()));
   }
 
   /// Returns a swarm of all scenarios whose runs have one of `workloads`.
@@ -190,7 +194,7 @@ public final class Swarm {
         nodes,
         capabilities,
         Scenarios.ALL,
-        new Choices(choices.restricted(), choices.known(), choices.tuning(), workloads));
+        new Choices(choices.restricted(), choices.known(), choices.testSettings(), workloads));
   }
 
   public ClusterPlan cluster() {
@@ -278,8 +282,8 @@ public final class Swarm {
             .findFirst()
             .orElseGet(() -> choice.anyOf(examples(scenario)));
     Draw draw = new Draw(root.stream("run"), drawn.plan().electionTimeout().toNanos());
-    Tuning tuning = choices.tuning().or(cluster.tuning());
-    Profile.Timing timing = drawn.profile().timing(draw, drawn).with(tuning);
+    TestSettings testSettings = choices.testSettings().or(cluster.testSettings());
+    Profile.Timing timing = drawn.profile().timing(draw, drawn).with(testSettings);
     List<String> drawnKeys =
         drawn.plan().settings().names().stream()
             .filter(key -> !cluster.settings().has(key))
@@ -289,7 +293,7 @@ public final class Swarm {
             .draw()
             .apply(new RunBuilder("hunt-" + scenario.name(), seed, draw, drawn, timing))
             .toBuilder()
-            .tuned(tuning)
+            .with(testSettings)
             .huntContext(new HuntContext(drawnKeys, nodes.isPresent(), choices.known()));
     if (!choices.workloads().isEmpty()) {
       run.workload(new Draw(root.stream("workload"), 0).anyOf(choices.workloads()));

@@ -1,6 +1,5 @@
 package dev.labrys.harness.suite;
 
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.campaign.Goal;
 import dev.labrys.harness.campaign.Survival;
 import dev.labrys.harness.experiment.Drivers;
@@ -9,6 +8,7 @@ import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentBuilder;
 import dev.labrys.harness.results.Part;
 import dev.labrys.harness.systemfile.Control;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.liveness.GrayFailure;
@@ -30,7 +30,7 @@ public record Cell(
     Goal goal,
     List<Mix> mixes,
     List<String> caveats,
-    Tuning tuning,
+    TestSettings testSettings,
     Set<FaultKind> allowedFaults) {
 
   /// Returns the run of a gray failure.
@@ -42,7 +42,7 @@ public record Cell(
         plan,
         mix.failure().orElseThrow(),
         drivers.of(plan).capabilities(),
-        tuning,
+        testSettings,
         mix.maxOutage());
   }
 
@@ -99,15 +99,15 @@ public record Cell(
 
     /// Returns a builder of runs with a light load, and those faults that the cluster supports.
     public ExperimentBuilder on(ClusterPlan cluster) {
-      return on(cluster, Tuning.NONE).faults("auto:" + faults);
+      return on(cluster, TestSettings.NONE).faults("auto:" + faults);
     }
 
     /// Returns a builder without any faults.
-    ExperimentBuilder on(ClusterPlan cluster, Tuning tuning) {
+    ExperimentBuilder on(ClusterPlan cluster, TestSettings testSettings) {
       return Experiment.builder(cluster)
           .name(workload + "-" + faults.replaceAll(file.isPresent() ? ".*/|[.].*" : "[:=,].*", ""))
           .workload(workload)
-          .tuned(tuning)
+          .with(testSettings)
           .lightLoad();
     }
   }

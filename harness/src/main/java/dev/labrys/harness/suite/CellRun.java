@@ -105,7 +105,7 @@ final class CellRun {
       if (mix.equals(Cell.Mix.HUNT)) {
         Swarm swarm =
             Swarm.of(cell.cluster(), OptionalInt.of(cluster.nodes()), known, executor.drivers())
-                .tuned(cell.tuning());
+                .with(cell.testSettings());
         streams.add(PlannedRun.drawnFrom(swarm, seed).iterator());
         scope = Scope.of(swarm, executor.drivers());
       } else {
@@ -123,7 +123,7 @@ final class CellRun {
 
   private Experiment experiment(Cell.Mix mix) throws IOException {
     ExperimentBuilder builder =
-        mix.on(cell.cluster(), cell.tuning()).huntContext(HuntContext.pinned(known));
+        mix.on(cell.cluster(), cell.testSettings()).huntContext(HuntContext.pinned(known));
     if (mix.failure().isPresent()) {
       return cell.survival(mix, executor.drivers()).toBuilder()
           .workload(mix.workload())
@@ -133,14 +133,16 @@ final class CellRun {
     if (mix.file().isPresent()) {
       builder.nemesis(
           new Experiment.NemesisPlan(
-              mix.file().get(), cluster.recovery(cell.tuning()), Experiment.Demand.EVERY_FAULT));
+              mix.file().get(),
+              cluster.recovery(cell.testSettings()),
+              Experiment.Demand.EVERY_FAULT));
       return builder.time(Collections.max(List.of(time, builder.build().timeForPlan()))).build();
     }
     if (!mix.faults().equals(Cell.Mix.AVAILABILITY)) {
       return builder.faults("auto:" + mix.faults()).time(time).build();
     }
     Capabilities possible = executor.drivers().of(cluster).capabilities();
-    Duration recovery = cluster.recovery(cell.tuning());
+    Duration recovery = cluster.recovery(cell.testSettings());
     Plan plan =
         cluster
             .availabilityPlan(
@@ -197,8 +199,8 @@ final class CellRun {
     Experiment plan;
     Optional<Experiment> original;
     try {
-      plan = OpenFinding.moved(finding.plan(), cluster, known);
-      original = finding.original().map(stored -> OpenFinding.moved(stored, cluster, known));
+      plan = OpenFinding.moved(finding.plan(), cell.cluster(), known);
+      original = finding.original().map(stored -> OpenFinding.moved(stored, cell.cluster(), known));
       Run.check(plan, executor.drivers());
     } catch (IOException | InvalidInputException | UnsupportedOperationException e) {
       monitor.log("cannot rerun %s: %s".formatted(finding.id(), e.getMessage()));

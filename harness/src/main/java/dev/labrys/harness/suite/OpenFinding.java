@@ -1,6 +1,7 @@
 package dev.labrys.harness.suite;
 
 import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.VariedSetting;
 import dev.labrys.harness.campaign.Finding;
 import dev.labrys.harness.campaign.Monitor;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
@@ -56,20 +57,24 @@ record OpenFinding(String id, Experiment plan, Optional<Experiment> original) {
   /// Returns the stored load and faults on tonight's cluster. Only the values that a hunt could
   /// draw are taken from the stored settings, so no stored command is run.
   static Experiment moved(Experiment stored, ClusterPlan current, KnownFindings known) {
-    Settings drawn =
-        stored
-            .cluster()
-            .settings()
-            .filter((name, value) ->
-                current.variedSettings().stream()
-                    .anyMatch(
-                        varied -> varied.name().equals(name) && varied.values().contains(value)));
+    ClusterPlan tonight = current.withFirstAlternatives();
+    Settings settings =
+        drawnFrom(current.variedSettings(), stored)
+            .with(tonight.settings())
+            .with(drawnFrom(current.alternatives(), stored));
     return stored.toBuilder()
         .huntContext(HuntContext.pinned(known))
-        .cluster(
-            current.running().isPresent()
-                ? current
-                : current.with(current.nodes(), drawn.with(current.settings())))
+        .cluster(current.running().isPresent() ? tonight : tonight.with(tonight.nodes(), settings))
         .build();
+  }
+
+  /// Returns the settings of `stored` that have one of the values of `choices`.
+  private static Settings drawnFrom(List<VariedSetting> choices, Experiment stored) {
+    return stored
+        .cluster()
+        .settings()
+        .filter((name, value) ->
+            choices.stream()
+                .anyMatch(varied -> varied.name().equals(name) && varied.values().contains(value)));
   }
 }

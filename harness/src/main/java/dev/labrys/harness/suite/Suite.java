@@ -5,7 +5,6 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
@@ -19,6 +18,7 @@ import dev.labrys.harness.experiment.spec.SupportedWorkloads;
 import dev.labrys.harness.results.Origin;
 import dev.labrys.harness.results.Part;
 import dev.labrys.harness.systemfile.Control;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;
@@ -79,7 +79,7 @@ public record Suite(
       String name,
       String shape,
       Goal goal,
-      Tuning tuning,
+      TestSettings testSettings,
       YamlFields entry,
       Path directory) {
     /// Returns this target's entry if that has the field `name`, and otherwise `suite`.
@@ -94,7 +94,7 @@ public record Suite(
           goal,
           mixes,
           caveats,
-          tuning,
+          testSettings,
           Set.of());
     }
   }
@@ -123,7 +123,7 @@ public record Suite(
   }
 
   private static Suite parseFields(Path file, String text, Optional<Deployment> override) {
-    Set<String> names = new HashSet<>(Tuning.FIELDS);
+    Set<String> names = new HashSet<>(TestSettings.FIELDS);
     names.addAll(Set.of("suite", "budget", "time", "disk", "deploy", "systems", "workloads"));
     names.addAll(Set.of("faults", "nodes", "canaries", MAX_OUTAGE, Cell.Mix.AVAILABILITY, "known"));
     YamlFields fields = YamlFields.of(YamlReader.read(text), names);
@@ -135,7 +135,8 @@ public record Suite(
     for (int count : nodes.isEmpty() ? List.of(DEFAULT_NODES) : nodes) {
       targets.addAll(
           fields.items(
-              "systems", yaml -> target(file, yaml, deployment, count, Tuning.parse(fields))));
+              "systems",
+              yaml -> target(file, yaml, deployment, count, TestSettings.parse(fields))));
     }
     List<Cell> cells = matrix(fields, targets);
     if (cells.stream().allMatch(cell -> cell.goal().kind() == Goal.Kind.CANARY)) {
@@ -213,7 +214,7 @@ public record Suite(
                 cell.goal(),
                 List.of(mix),
                 List.of(),
-                cell.tuning(),
+                cell.testSettings(),
                 allowed));
       }
     }
@@ -294,10 +295,10 @@ public record Suite(
   }
 
   private static Target target(
-      Path file, Yaml yaml, Optional<Deployment> deployment, int nodes, Tuning defaults) {
+      Path file, Yaml yaml, Optional<Deployment> deployment, int nodes, TestSettings defaults) {
     Set<String> names = new HashSet<>(ClusterSelection.FIELDS);
     names.addAll(Set.of("expect", "workloads", "faults", MAX_OUTAGE));
-    names.addAll(Tuning.FIELDS);
+    names.addAll(TestSettings.FIELDS);
     YamlFields fields =
         yaml instanceof Yaml.Scalar
             ? new YamlFields(yaml, Map.of("system", yaml))
@@ -319,7 +320,7 @@ public record Suite(
           cluster.label(selection.settings()),
           shape.toString(),
           goal,
-          Tuning.parse(fields).or(defaults),
+          TestSettings.parse(fields).or(defaults),
           fields,
           selection.directory());
     } catch (IllegalArgumentException e) {
@@ -425,7 +426,7 @@ public record Suite(
                 canary.label(canary.settings()),
                 target.shape(),
                 Goal.of(control),
-                target.tuning(),
+                target.testSettings(),
                 target.entry(),
                 target.directory());
         String faults = control.faults().isEmpty() ? "" : " with " + control.faults();

@@ -11,6 +11,7 @@ import dev.labrys.harness.results.Night;
 import dev.labrys.harness.results.Nights;
 import dev.labrys.harness.results.Origin;
 import dev.labrys.harness.results.Part;
+import dev.labrys.harness.results.Publisher;
 import dev.labrys.harness.results.Results;
 import dev.labrys.harness.results.ResultsFolder;
 import dev.labrys.history.Seed;
@@ -46,7 +47,7 @@ public final class SuiteRun {
 
   private final Origin origin;
   private final Options options;
-  private final Monitor monitor;
+  private final Publisher monitor;
   private final ResultsFolder folder;
   private final Night night;
   private final Nights earlier;
@@ -83,7 +84,7 @@ public final class SuiteRun {
       throws IOException {
     this.origin = suite.origin();
     this.options = options;
-    this.monitor = monitor;
+
     List<Cell> cells = new ArrayList<>();
     for (Cell cell : suite.cells(options.shard().orElse(Shard.WHOLE))) {
       cell.obstacle(drivers)
@@ -103,6 +104,7 @@ public final class SuiteRun {
             .orElseGet(() -> new Night(suite.file().toString(), Instant.now().toEpochMilli(), 0));
     this.folder =
         resumed.isPresent() ? resumed.get().folder() : ResultsFolder.create(options.out(), origin);
+    this.monitor = new Publisher(folder, origin, monitor);
     try {
       for (Cell cell : cells) {
 
@@ -116,7 +118,7 @@ public final class SuiteRun {
                 seed,
                 before.flatMap(results -> results.part(cell.label())),
                 executor,
-                monitor));
+                this.monitor));
       }
     } finally {
       if (runs.size() < cells.size() && resumed.isEmpty()) {
@@ -197,6 +199,10 @@ public final class SuiteRun {
       runs.forEach(CellRun::finish);
       return results(!deadline.isInterrupted());
     }
+  }
+
+  public Publisher publisher() {
+    return monitor;
   }
 
   private String status() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.RunCheck;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Deployment;
@@ -171,11 +172,15 @@ final class CampaignTest {
         Tally.of(
             new RunId(1, "failover", false),
             run,
-            new RunResult(
-                runResult.conclusion(), checks, runResult.invariants(), runResult.record()),
+            withResults(runResult, checks),
             new Triage(List.of(), (_, _) -> Optional.empty()));
 
     assertThat(CampaignOutcome.of(Goal.CORRECT, tally).status()).isEqualTo(obstacle.status());
+  }
+
+  private static RunResult withResults(RunResult run, List<CheckResult> results) {
+    return new RunResult(
+        run.record(), new RunCheck(results, List.of(), run.check().invariants(), List.of()));
   }
 
   @Test
@@ -254,11 +259,9 @@ final class CampaignTest {
     RunResult another =
         SimulatedRun.inMemory(firstRun(other, hunt(other, 500, 1, true).found().getFirst()));
     RunResult both =
-        new RunResult(
-            one.conclusion(),
-            Stream.concat(one.checkResults().stream(), another.checkResults().stream()).toList(),
-            one.invariants(),
-            one.record());
+        withResults(
+            one,
+            Stream.concat(one.checkResults().stream(), another.checkResults().stream()).toList());
     Violation last = both.violations().getLast();
     assertThat(both.mainViolation(saved)).get().isNotEqualTo(last);
 

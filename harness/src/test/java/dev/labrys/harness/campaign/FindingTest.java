@@ -13,7 +13,6 @@ import dev.labrys.history.record.Setup;
 import dev.labrys.simulator.api.SimulatedSystem;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,7 +51,7 @@ final class FindingTest {
                     new ClusterPlan("labrys-raft", Deployment.SIMULATION, 1, Settings.NONE))
                 .build(),
             recorder.events(),
-            new Triage(List.of(), (_, _) -> Optional.empty()));
+            () -> Triage.Attribution.NONE);
 
     assertThat(finding.title().endsWith(" with power loss on ext4")).isEqualTo(namesPowerLoss);
   }

@@ -9,7 +9,7 @@ import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
-import dev.labrys.harness.experiment.RunReporter;
+import dev.labrys.harness.experiment.Reports;
 import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.SimulatedRun;
@@ -136,7 +136,7 @@ final class LabTest {
             .getFirst();
 
     Story story =
-        RunReporter.check(new RunFolder(runs.resolve(found.directories().getFirst())))
+        Reports.of(new RunFolder(runs.resolve(found.directories().getFirst())))
             .stories()
             .getFirst();
     assertThat(story.messages())

@@ -8,8 +8,10 @@ import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.systemfile.Field;
 import dev.labrys.harness.systemfile.FieldType;
 import dev.labrys.harness.systemfile.Placeholder;
+import dev.labrys.harness.systemfile.TestSetting;
 import dev.labrys.history.record.Tolerance;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -66,6 +68,12 @@ final class SystemFileReferenceTest {
         page.append(tableHead("Field", "Type", "Default", "Description"));
       }
       page.append(describe(field));
+      if (field == Field.ELECTION_TIMEOUT) {
+        for (TestSetting<?> setting : TestSetting.SHARED) {
+          String form = setting.type().javaType() == Duration.class ? "duration" : "number";
+          page.append(row(code(setting.name()), form, "none", setting.description()));
+        }
+      }
     }
     page.append("\n## Conditions\n").append(tableHead("Under `tolerates`", "The system promises"));
     for (Tolerance tolerance : Tolerance.values()) {

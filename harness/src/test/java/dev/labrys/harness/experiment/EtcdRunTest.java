@@ -57,7 +57,7 @@ final class EtcdRunTest {
   void isValidAndLeavesNothingBehind() throws IOException {
     Experiment experiment = experiment(Deployment.PROCESSES, Duration.ofSeconds(14), SCHEDULE);
 
-    RunReport report = run(experiment).perform();
+    RunReport report = Reports.perform(run(experiment));
 
     assertThat(report.conclusion().status()).as("%s", report.conclusion()).isEqualTo(Status.VALID);
     assertThat(report.faults())
@@ -79,7 +79,7 @@ final class EtcdRunTest {
             "heartbeat-interval=50",
             "election-timeout=500");
 
-    RunReport report = run(experiment).perform();
+    RunReport report = Reports.perform(run(experiment));
 
     assertThat(report.conclusion().status()).as("%s", report.conclusion()).isEqualTo(Status.VALID);
     assertThat(report.faults())
@@ -93,7 +93,7 @@ final class EtcdRunTest {
     Experiment experiment =
         experiment(Deployment.PROCESSES, Duration.ofSeconds(30), LONG_ISOLATION, "reads=local");
 
-    RunReport report = run(experiment).endingAtViolation(true).perform();
+    RunReport report = Reports.perform(run(experiment).endingAtViolation(true));
 
     assertThat(report.conclusion().status())
         .as("%s", report.conclusion())

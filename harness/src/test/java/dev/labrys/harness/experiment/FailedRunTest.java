@@ -38,8 +38,7 @@ final class FailedRunTest {
 
   private RunResult inFolder(Experiment experiment) throws IOException {
     Run run = Run.of(experiment, RunFolder.create(parent, "run", Instant.EPOCH), Samples.DRIVERS);
-    run.tracing(FailedRunTest::cancel).perform();
-    return run.result();
+    return run.tracing(FailedRunTest::cancel).perform();
   }
 
   @Test

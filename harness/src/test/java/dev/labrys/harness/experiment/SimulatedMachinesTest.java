@@ -32,7 +32,7 @@ final class SimulatedMachinesTest {
   }
 
   private RunReport run(Experiment experiment) throws IOException {
-    return Run.of(experiment, make(experiment), Samples.DRIVERS).perform();
+    return Reports.perform(Run.of(experiment, make(experiment), Samples.DRIVERS));
   }
 
   private static void requireStatus(Status status, RunReport report) {
@@ -46,8 +46,8 @@ final class SimulatedMachinesTest {
     RunFolder one = make(experiment);
     RunFolder other = make(experiment);
 
-    RunReport report = Run.of(experiment, one, new Drivers()).perform();
-    Run.of(experiment, other, new Drivers()).perform();
+    RunReport report = Reports.perform(Run.of(experiment, one, new Drivers()));
+    Reports.perform(Run.of(experiment, other, new Drivers()));
 
     requireStatus(Status.VALID, report);
     assertThat(Files.mismatch(one.history(), other.history())).isEqualTo(-1);
@@ -57,7 +57,7 @@ final class SimulatedMachinesTest {
   @Test
   void replaysRecordedFaults() throws IOException {
     RunFolder drawn = make(Samples.simulated("register", ALL, 4));
-    Run.of(Samples.simulated("register", ALL, 4), drawn, new Drivers()).perform();
+    Reports.perform(Run.of(Samples.simulated("register", ALL, 4), drawn, new Drivers()));
     Plan done = drawn.injectedFaults();
 
     RunReport report =

@@ -52,7 +52,7 @@ final class SimulatedRunTest {
   }
 
   private RunReport run(Experiment experiment) throws IOException {
-    return Run.of(experiment, make(experiment), Samples.DRIVERS).perform();
+    return Reports.perform(Run.of(experiment, make(experiment), Samples.DRIVERS));
   }
 
   @Test
@@ -61,8 +61,8 @@ final class SimulatedRunTest {
     RunFolder one = make(experiment);
     RunFolder other = make(experiment);
 
-    Run.of(experiment, one, new Drivers()).perform();
-    Run.of(experiment, other, new Drivers()).perform();
+    Reports.perform(Run.of(experiment, one, new Drivers()));
+    Reports.perform(Run.of(experiment, other, new Drivers()));
 
     assertThat(Files.mismatch(one.history(), other.history())).isEqualTo(-1);
     assertThat(one.history()).isNotEmptyFile();
@@ -79,7 +79,7 @@ final class SimulatedRunTest {
     Experiment experiment = Samples.small(workload, FAULTS, 81);
     Run run = Run.of(experiment, make(experiment), new Drivers()).endingAtViolation(true);
 
-    RunReport report = run.perform();
+    RunReport report = Reports.perform(run);
 
     assertThat(run.progress().snapshot().anomaly()).isEmpty();
 
@@ -107,7 +107,8 @@ final class SimulatedRunTest {
     Experiment experiment = Samples.small(workload, FAULTS, 31, "reads=local");
 
     RunReport report =
-        Run.of(experiment, make(experiment), new Drivers()).endingAtViolation(true).perform();
+        Reports.perform(
+            Run.of(experiment, make(experiment), new Drivers()).endingAtViolation(true));
 
     assertThat(report.conclusion().status()).isEqualTo(Status.INVALID);
     assertThat(report.run().durationNanos()).isLessThan(experiment.load().time().toNanos());
@@ -117,12 +118,12 @@ final class SimulatedRunTest {
   void rechecksRunFromItsFolder() throws IOException {
     Experiment experiment = Samples.small("register", FAULTS, 41);
     RunFolder made = make(experiment);
-    RunReport first = Run.of(experiment, made, new Drivers()).perform();
+    RunReport first = Reports.perform(Run.of(experiment, made, new Drivers()));
     byte[] results = Files.readAllBytes(made.results());
     Files.delete(made.results());
     Files.delete(made.report());
 
-    RunReport second = RunReporter.check(made);
+    RunReport second = Reports.of(made);
 
     assertThat(second.conclusion()).isEqualTo(first.conclusion());
     assertThat(made.report()).isNotEmptyFile();
@@ -143,11 +144,11 @@ final class SimulatedRunTest {
   void nodesThatAreRemovedAtTimeZeroJoinLater() throws IOException {
     Experiment experiment = scripted("0s..2s remove:target=n1+n2+n4+n5");
     RunFolder made = make(experiment);
-    Run.of(experiment, made, new Drivers()).perform();
+    Reports.perform(Run.of(experiment, made, new Drivers()));
 
     assertThat(initialVoters(experiment)).containsExactly(3);
     assertThat(initialVoters(scripted("1ms..2s remove:target=n1"))).hasSize(5);
-    assertThat(RunReporter.check(made).conclusion().status()).isEqualTo(Status.VALID);
+    assertThat(Reports.of(made).conclusion().status()).isEqualTo(Status.VALID);
   }
 
   @Test
@@ -184,12 +185,12 @@ final class SimulatedRunTest {
   void checksPartialRunOfKilledRunner() throws IOException {
     Experiment experiment = Samples.small("register", FAULTS, 51);
     RunFolder made = make(experiment);
-    Run.of(experiment, made, new Drivers()).perform();
+    Reports.perform(Run.of(experiment, made, new Drivers()));
     byte[] history = Files.readAllBytes(made.history());
     byte[] half = Arrays.copyOf(history, history.length / 2);
     Files.write(made.history(), half);
 
-    RunReport report = RunReporter.check(made);
+    RunReport report = Reports.of(made);
 
     assertThat(report.conclusion().status()).isEqualTo(Status.INCONCLUSIVE);
     assertThat(report.conclusion().reasons()).anyMatch(reason -> reason.contains("cut short"));

@@ -6,10 +6,10 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.Experiment.NemesisPlan;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.nemesis.liveness.SleepStall;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,7 +49,7 @@ final class SleepStallTest {
       throws IOException {
     ClusterPlan cluster =
         new ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.of(settings));
-    Duration recovery = cluster.recovery(Tuning.NONE);
+    Duration recovery = cluster.recovery(TestSettings.NONE);
     SleepStall stall =
         new SleepStall(cause, SleepStall.ORIGINAL_LENGTH, cluster.electionTimeout(), recovery);
     return SimulatedRun.inMemory(

@@ -71,7 +71,7 @@ final class StarvedRunTest {
 
   private static RunReport perform(Experiment experiment) throws IOException {
     RunFolder folder = RunFolder.create(RUNS, experiment.name(), Instant.now());
-    return Run.of(experiment, folder, Samples.DRIVERS).perform();
+    return Reports.perform(Run.of(experiment, folder, Samples.DRIVERS));
   }
 
   /// Some runs have three nodes, and some kill and restart all of them.

@@ -158,7 +158,7 @@ final class SystemFileInContainersTest {
                 Duration.ofSeconds(20)));
     RunFolder run = RunFolder.create(folder, experiment.name(), Instant.now());
 
-    RunReport report = Run.of(experiment, run, Samples.DRIVERS).perform();
+    RunReport report = Reports.perform(Run.of(experiment, run, Samples.DRIVERS));
 
     assertThat(report.conclusion().status()).as("%s", report.conclusion()).isEqualTo(Status.VALID);
     assertThat(report.faults())

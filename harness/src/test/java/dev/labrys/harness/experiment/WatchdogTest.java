@@ -65,7 +65,7 @@ final class WatchdogTest {
       new Watchdog(context, folder, limits).perform(new RealRun(context, folder, driver, tap));
     }
     Processes.awaitNoneBelow(parent);
-    return RunReporter.check(folder);
+    return Reports.of(folder);
   }
 
   @Test

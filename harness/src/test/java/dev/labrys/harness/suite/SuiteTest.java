@@ -244,7 +244,7 @@ final class SuiteTest {
         suite(TEXT.replace("expect: violation", "recovery: 9s") + "recovery: 7s\nrate: 40\n")
             .cells()
             .getLast();
-    Experiment run = cell.mixes().getFirst().on(cell.cluster(), cell.tuning()).build();
+    Experiment run = cell.mixes().getFirst().on(cell.cluster(), cell.testSettings()).build();
 
     assertThat(run.nemesis().recovery()).hasSeconds(9);
     assertThat(run.load().rate()).isEqualTo(40);

@@ -6,6 +6,7 @@ import dev.labrys.checker.model.MalformedCallException;
 import dev.labrys.checker.model.Models;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Conclusion;
+import dev.labrys.checker.result.Isolation;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.coverage.CoverageCheck;
@@ -52,15 +53,27 @@ public record RunCheck(
     Set<Invariant> invariants,
     List<String> coverage) {
   /// The checks that need nothing but the record. To add a check, add it here.
-  private static final List<Function<RunRecord, List<CheckResult>>> CHECKS =
+  private static final List<NamedCheck> CHECKS =
       List.of(
-          record -> Crashes.check(record.events()),
-          AuditCheck::check,
-          Liveness::check,
-          CoverageCheck::check,
-          Failovers::check,
-          record -> VersionCoverage.check(record.events()),
-          record -> HarnessCheck.check(record.events()));
+          new NamedCheck("crashes", record -> Crashes.check(record.events())),
+          new NamedCheck(AuditCheck.CHECKER, AuditCheck::check),
+          new NamedCheck(Liveness.CHECKER, Liveness::check),
+          new NamedCheck("coverage", CoverageCheck::check),
+          new NamedCheck(Failovers.CHECKER, Failovers::check),
+          new NamedCheck("versions", record -> VersionCoverage.check(record.events())),
+          new NamedCheck(HarnessCheck.CHECKER, record -> HarnessCheck.check(record.events())));
+
+  /// A check whose failure makes the run inconclusive, and leaves the other checks alone.
+  record NamedCheck(String name, Function<RunRecord, List<CheckResult>> check) {
+    List<CheckResult> apply(RunRecord record) {
+      return Isolation.call(() -> check.apply(record), failure -> List.of(broken(name, failure)));
+    }
+  }
+
+  private static CheckResult broken(String checker, String failure) {
+    return CheckResult.StatusOnly.anomaly(
+        checker, "broken check", "a bug in Labrys kept this check from finishing: " + failure);
+  }
 
   /// Checks a run.
   ///
@@ -69,22 +82,35 @@ public record RunCheck(
   /// @throws IOException if the events of the nodes can't be read
   public static RunCheck of(RunRecord record, Map<String, Check> checks, SearchBudget budget)
       throws IOException {
-    return of(
-        record,
-        record.replay(
-            Long.MAX_VALUE, features -> new RaftCheck(record.events(), features, _ -> false)),
-        checks,
-        budget);
+    List<CheckResult> failures = new ArrayList<>();
+    Optional<RaftCheck> raft = Optional.empty();
+    try {
+      raft =
+          record.replay(
+              Long.MAX_VALUE, features -> new RaftCheck(record.events(), features, _ -> false));
+    } catch (RuntimeException | StackOverflowError e) {
+      failures.add(broken("invariants", Isolation.describe(e)));
+    }
+    return of(record, raft, checks, budget, failures);
   }
 
   /// Checks a run whose node events have already been consumed by `raft`, which is empty if the
   /// nodes reported no events.
   public static RunCheck of(
       RunRecord record, Optional<RaftCheck> raft, Map<String, Check> checks, SearchBudget budget) {
-    List<String> remarks = remarks(record.events());
-    Trend.of(record).forEach(trend -> remarks.add(trend.remark()));
+    return of(record, raft, checks, budget, List.of());
+  }
 
-    List<CheckResult> checkResults = new ArrayList<>();
+  private static RunCheck of(
+      RunRecord record,
+      Optional<RaftCheck> raft,
+      Map<String, Check> checks,
+      SearchBudget budget,
+      List<CheckResult> earlier) {
+    List<String> remarks =
+        Isolation.call(
+            () -> remarks(record), failure -> List.of("the notes could not be shown: " + failure));
+    List<CheckResult> checkResults = new ArrayList<>(earlier);
     List<RunHistory.MalformedReply> malformed = record.history().malformed();
     malformed.stream()
         .filter(reply -> !reply.isCorrupt())
@@ -100,11 +126,14 @@ public record RunCheck(
           .ifPresent(checkResults::add);
       checkResults.addAll(checkOperations(record, checks, budget));
     }
-    raft.ifPresent(check -> checkResults.addAll(check.checkResults()));
+    List<NamedCheck> all = new ArrayList<>();
+    raft.ifPresent(check -> all.add(new NamedCheck("invariants", _ -> check.checkResults())));
     if (raft.filter(RaftCheck::isOrdered).isEmpty()) {
-      StatusCheck.check(record.events()).ifPresent(checkResults::add);
+      all.add(
+          new NamedCheck("statuses", _ -> StatusCheck.check(record.events()).stream().toList()));
     }
-    CHECKS.forEach(check -> checkResults.addAll(check.apply(record)));
+    all.addAll(CHECKS);
+    all.forEach(check -> checkResults.addAll(check.apply(record)));
     // A failed adapter is the cause of any other inconclusive check result.
     boolean hasFailed = record.events().adapterFailure().isPresent();
     checkResults.sort(
@@ -138,17 +167,22 @@ public record RunCheck(
   private static List<CheckResult> checkOperations(
       RunRecord record, Map<String, Check> checks, SearchBudget budget) {
     List<CheckResult> results = new ArrayList<>();
+    for (Setup.ModelCheck spec : record.setup().checks()) {
+      Examination examination =
+          new Examination(record, spec.model(), checkOf(spec, checks), budget);
+      results.addAll(new NamedCheck(spec.model(), _ -> examine(examination)).apply(record));
+    }
+    return results;
+  }
+
+  private static List<CheckResult> examine(Examination examination) {
     try {
-      for (Setup.ModelCheck spec : record.setup().checks()) {
-        results.addAll(
-            new Examination(record, spec.model(), checkOf(spec, checks), budget).results());
-      }
+      return examination.results();
     } catch (Value.TypeMismatchException | MalformedCallException e) {
-      results.add(
+      return List.of(
           CheckResult.StatusOnly.anomaly(
               "replies", "malformed replies", "malformed reply: " + e.getMessage()));
     }
-    return results;
   }
 
   private static Check checkOf(Setup.ModelCheck spec, Map<String, Check> checks) {
@@ -160,7 +194,8 @@ public record RunCheck(
         .orElseGet(() -> new Linearizable(spec.checker(), Models.named(spec.model())));
   }
 
-  private static List<String> remarks(RunEvents events) {
+  private static List<String> remarks(RunRecord record) {
+    RunEvents events = record.events();
     List<String> remarks = new ArrayList<>(Waivers.of(events).describe());
     events.entries(Entry.Remark.class).forEach(remark -> remarks.add(remark.text()));
     events.entries(Entry.FaultChanged.class).stream()
@@ -185,6 +220,7 @@ public record RunCheck(
                   + " tested");
       default -> {}
     }
+    Trend.of(record).forEach(trend -> remarks.add(trend.remark()));
     return remarks;
   }
 }

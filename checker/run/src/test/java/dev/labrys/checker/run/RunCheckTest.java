@@ -12,6 +12,8 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultDescription;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.FaultPhase;
+import dev.labrys.history.record.RunHistory;
+import dev.labrys.history.record.Setup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -235,6 +237,53 @@ final class RunCheckTest {
     run.record(new Entry.Deviation("the run did not end by its deadline"));
 
     assertThat(violations(run.check())).containsExactly("lost write", "Election Safety", "crash");
+  }
+
+  @Test
+  void checkThatThrowsIsInconclusive() {
+    RunCheck.NamedCheck broken =
+        new RunCheck.NamedCheck("broken", _ -> List.of(List.<CheckResult>of().getFirst()));
+
+    assertThat(broken.apply(run.recorder().toRecord()))
+        .singleElement()
+        .satisfies(result -> {
+          assertThat(result.isAnomaly()).isTrue();
+          assertThat(result.reason()).contains("NoSuchElementException, at RunCheckTest.java");
+        });
+  }
+
+  @Test
+  void malformedReplyOfOneModelHidesNoViolationOfAnother() {
+    Setup one = RunScript.setup(RunScript.NODES, "counter", true, Map.of());
+    RunScript mixed =
+        new RunScript(
+            new Setup(
+                one.nodes(),
+                List.of(
+                    one.checks().getFirst(),
+                    new Setup.ModelCheck("register", "linearizable-by-key")),
+                List.of(),
+                one.recoveryNanos(),
+                one.electionNanos(),
+                one.faultSource(),
+                Map.of(),
+                true,
+                List.of(),
+                false));
+    for (String model : List.of("counter", "register")) {
+      mixed
+          .clients()
+          .invoke(
+              1,
+              "read",
+              Value.of(model),
+              Value.nil(),
+              new Value.MapOf(Map.of(RunHistory.MODEL, Value.of(model))));
+      mixed.clients().ok(1, Value.of("never written"));
+    }
+
+    assertThat(mixed.check().conclusion().status()).isEqualTo(Status.INVALID);
+    assertThat(mixed.result("replies").isAnomaly()).isTrue();
   }
 
   @Test

@@ -5,13 +5,14 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.checker.result.Conclusion;
-import dev.labrys.harness.cli.output.RunText;
 import dev.labrys.harness.cli.output.TextOutput;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.ProgressLine;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.RunReporter;
+import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.RunText;
 import dev.labrys.harness.experiment.spec.JsonFiles;
 import dev.labrys.harness.experiment.store.ResultsFile;
 import dev.labrys.harness.experiment.store.RunFolder;
@@ -73,7 +74,7 @@ public final class SavedRunChecker {
       progress.show(done++, name);
       try {
         RunFolder folder = new RunFolder(terminal.path(name), isTrusted).requireFinished();
-        RunReport report = RunReporter.check(folder, budget);
+        RunReport report = RunReporter.rewrite(folder, RunResult.of(folder, budget));
         RunIndex.revise(folder.path(), report);
         progress.clear();
         if (isJson) {

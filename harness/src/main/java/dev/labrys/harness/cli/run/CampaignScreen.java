@@ -1,6 +1,5 @@
 package dev.labrys.harness.cli.run;
 
-import dev.labrys.checker.Status;
 import dev.labrys.harness.campaign.Finding;
 import dev.labrys.harness.campaign.Monitor;
 import dev.labrys.harness.campaign.Reproduction;
@@ -8,23 +7,16 @@ import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.ProgressLine;
 import dev.labrys.harness.cli.terminal.Terminal;
-import dev.labrys.harness.experiment.Drivers;
-import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.KnownFinding;
 import dev.labrys.harness.report.Layout;
-import dev.labrys.harness.report.Listing;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.StoryText;
 import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.report.SummaryText;
-import dev.labrys.harness.results.Nights;
 import dev.labrys.harness.results.Origin;
+import dev.labrys.harness.results.PublishedResults;
 import dev.labrys.harness.results.Results;
-import dev.labrys.harness.results.ResultsFolder;
-import dev.labrys.harness.results.RunIndex;
-import dev.labrys.harness.results.Scope;
-import dev.labrys.harness.results.Summarizer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +24,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -40,7 +31,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /// Shows the progress and the results of many runs. Progress is updated in place on a terminal, and
 /// otherwise logged periodically.
@@ -53,23 +43,12 @@ final class CampaignScreen implements Monitor {
   private final long startNanos = System.nanoTime();
   private long lastLogNanos = startNanos;
   private final Set<Story> told = new HashSet<>();
-  private volatile Optional<RunIndex> index = Optional.empty();
+
   private int findings;
 
   CampaignScreen(Terminal terminal) {
     this.terminal = terminal;
     this.line = new ProgressLine(terminal);
-  }
-
-  /// Shows the version and each path of the code under test.
-  void showSources(ClusterPlan cluster, Drivers drivers) throws IOException {
-    drivers
-        .of(cluster)
-        .version()
-        .ifPresent(version -> log("testing %s %s".formatted(cluster.tested().name(), version)));
-    cluster.sources().values().forEach(path -> log("testing " + terminal.displayPath(path)));
-    Scope.describePlaceholder(cluster).ifPresent(this::log);
-    Scope.describeRejectedPatches(cluster, drivers).forEach(this::log);
   }
 
   void showExpired(List<KnownFinding> known) {
@@ -82,16 +61,9 @@ final class CampaignScreen implements Monitor {
     lastLogNanos = System.nanoTime();
   }
 
-  /// Lists the test in the index, until the result is closed.
-  synchronized Closeable list(ResultsFolder folder, Origin origin) {
-    Listing.Kind kind =
-        switch (origin.kind()) {
-          case HUNT -> Listing.Kind.HUNT;
-          case SUITE -> Listing.Kind.NIGHT;
-          case TEST -> Listing.Kind.TEST;
-        };
-    index = Optional.of(new RunIndex(folder.out(), folder.path(), kind, origin.title()));
-    return index.get()::close;
+  @Override
+  public Path displayPath(Path path) {
+    return terminal.displayPath(path);
   }
 
   @Override
@@ -109,10 +81,7 @@ final class CampaignScreen implements Monitor {
                         run.map(saved -> ": " + terminal.displayPath(saved.folder().path()))
                             .orElse("")));
     terminal.print(heading.blank());
-    run.ifPresent(saved -> {
-      index.ifPresent(each -> each.addFinding(finding.title(), saved.folder().path()));
-      tell(saved.story());
-    });
+    run.ifPresent(saved -> tell(saved.story()));
   }
 
   /// Prints a story, unless the user has already seen it.
@@ -138,34 +107,27 @@ final class CampaignScreen implements Monitor {
 
   private synchronized void draw(String status) {
     line.show(status);
-    index.ifPresent(each -> each.showProgress(List.of(status)));
+
     if (!terminal.showsProgress() && System.nanoTime() - lastLogNanos >= LOG_INTERVAL_NANOS) {
       log(status);
     }
   }
 
-  /// Writes the results and their reports, prints the summary, and returns the exit code.
-  ///
-  /// @param attachments further reports, by the text of their links
-  int conclude(Results results, Nights earlier, ResultsFolder folder, Map<String, Path> attachments)
-      throws IOException {
-    SummaryText text =
-        new SummaryText(new Summarizer(results, earlier, folder, terminal::displayPath).summary());
-    Status status = results.status();
-    String page = terminal.displayPath(folder.page()).toString();
-    try {
-      folder.write(results, earlier, attachments, false);
-    } catch (IOException | RuntimeException e) {
-      log("the results and their page could not be saved: " + Diagnosis.of(e).message());
-      page = "not saved";
-    }
+  /// Prints the summary, and returns the exit code.
+  int conclude(PublishedResults published) {
+    Results results = published.results();
+    Summary summary = published.summary(terminal::displayPath);
+    SummaryText text = new SummaryText(summary);
+    published
+        .attachments()
+        .forEach((title, page) ->
+            terminal.print("%s: %s%n".formatted(title, terminal.displayPath(page))));
 
     // Shards leave this to the merge, and tests to their framework, so each finding appears once.
     if (results.shard().isEmpty() && results.origin().kind() != Origin.Kind.TEST) {
       publishToGitHub(text);
     }
-    Summary summary = new Summarizer(results, earlier, folder, UnaryOperator.identity()).summary();
-    index.ifPresent(each -> each.finish(status, List.of(summary.headline()), summary.failures()));
+
     summary.failures().stream()
         .findFirst()
         .filter(first -> !told.contains(first.story()))
@@ -175,8 +137,8 @@ final class CampaignScreen implements Monitor {
                   .formatted(first.directories().size() > 1 ? "shrunk " : "", first.title()));
           tell(first.story());
         });
-    terminal.print(text.terminal(page, terminal.style()));
-    return ExitCode.of(status).code();
+    terminal.print(text.terminal(published.describePage(terminal::displayPath), terminal.style()));
+    return ExitCode.of(results.status()).code();
   }
 
   private void publishToGitHub(SummaryText text) {

@@ -23,8 +23,6 @@ final class ClusterArguments {
       "What to test: a name from 'labrys systems', a system file, the cluster file of a running"
           + " cluster, or a directory of the MIT labs.";
 
-  private static final int DEFAULT_NODES = 5;
-
   @Option(
       names = "--deploy",
       paramLabel = "KIND",
@@ -57,7 +55,7 @@ final class ClusterArguments {
       paramLabel = "N",
       description =
           "Number of nodes. Default: one for each of --hosts, or else "
-              + DEFAULT_NODES
+              + ClusterSelection.DEFAULT_NODES
               + ", or "
               + SleepStallCommand.DEFAULT_NODES
               + " for 'labrys repro'; 'labrys hunt' varies it.")
@@ -110,9 +108,7 @@ final class ClusterArguments {
       @Nullable String argument,
       Function<SystemUnderTest, Deployment> defaultDeployment)
       throws IOException {
-    ClusterSelection selection = selection(argument, terminal.path(""));
-    return selection.plan(
-        defaultDeployment, selection.hosts().isEmpty() ? DEFAULT_NODES : selection.hosts().size());
+    return selection(argument, terminal.path("")).plan(defaultDeployment);
   }
 
   ClusterSelection selection(@Nullable String argument, Path directory) {

@@ -4,6 +4,7 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.RunReporter;
+import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.StoryText;
@@ -113,7 +114,7 @@ final class DebugOptions {
     String step = wantsOrigin ? argument.substring(MESSAGE.length()) : argument;
     Optional<Violation.Id> target = run.readTarget();
     Story story =
-        RunReporter.read(run).stories().stream()
+        RunReporter.explain(run, RunResult.of(run)).stories().stream()
             .min(Comparator.comparing(each -> !target.equals(Optional.of(each.violation().id()))))
             .orElseThrow(() ->
                 CommandFailure.usage(

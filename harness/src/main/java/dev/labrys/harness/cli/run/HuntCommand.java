@@ -1,46 +1,19 @@
 package dev.labrys.harness.cli.run;
 
-import dev.labrys.cluster.Deployment;
-import dev.labrys.cluster.SystemMissingException;
+import dev.labrys.harness.api.HuntRequest;
 import dev.labrys.harness.campaign.Deadline;
-import dev.labrys.harness.campaign.Hints;
-import dev.labrys.harness.campaign.PlannedRun;
-import dev.labrys.harness.campaign.RunExecutor;
-import dev.labrys.harness.campaign.Tally;
-import dev.labrys.harness.cli.output.RunText;
-import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.RealDriver;
-import dev.labrys.harness.experiment.spec.ClusterPlan;
-import dev.labrys.harness.experiment.spec.ExperimentFile;
-import dev.labrys.harness.experiment.spec.KnownFinding;
-import dev.labrys.harness.experiment.spec.KnownFindings;
-import dev.labrys.harness.hunt.Hunt;
-import dev.labrys.harness.results.Nights;
-import dev.labrys.harness.results.Origin;
-import dev.labrys.harness.results.Results;
-import dev.labrys.harness.results.ResultsFolder;
-import dev.labrys.harness.results.Scope;
-import dev.labrys.harness.scenario.Scenario;
 import dev.labrys.harness.scenario.Scenarios;
 import dev.labrys.harness.scenario.Swarm;
-import dev.labrys.harness.systemfile.Stub;
 import dev.labrys.harness.systemfile.SystemUnderTest;
-import dev.labrys.history.Seed;
-import dev.labrys.sdk.node.Feature;
-import dev.labrys.simulator.api.NotSimulatedException;
-import dev.labrys.simulator.api.SimulatedSystem;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -129,7 +102,7 @@ public final class HuntCommand implements Callable<Integer> {
       description = ClusterArguments.SYSTEM + " Default: " + SystemUnderTest.DEFAULT + ".")
   private @Nullable String system;
 
-  @Mixin private HuntBudget budget = new HuntBudget();
+  @Mixin private BudgetOptions budget = new BudgetOptions();
 
   @Spec private CommandSpec command = CommandSpec.create();
 
@@ -190,19 +163,18 @@ public final class HuntCommand implements Callable<Integer> {
   @ArgGroup(validate = false, heading = "%nCluster:%n")
   private ClusterArguments cluster = new ClusterArguments();
 
-  @ArgGroup(
-      validate = false,
-      heading = "%nBound and load (default: from the system file, or drawn for each run):%n")
-  private HuntTuning tuning = new HuntTuning();
+  private final SettingOptions settings = new SettingOptions();
 
   public HuntCommand(Terminal terminal, Drivers drivers) {
     this.terminal = terminal;
     this.drivers = drivers;
   }
 
-  /// Appends the table of scenarios to the help.
+  /// Adds the options of the settings, and appends the table of scenarios to the help.
   @Spec
-  void describeScenarios(CommandSpec spec) {
+  void complete(CommandSpec spec) {
+    settings.addSharedTo(
+        spec, "%nBound and load (default: from the system file, or drawn for each run):%n");
     List<String> lines = new ArrayList<>(List.of(spec.usageMessage().description()));
     lines.addAll(List.of("", "Scenarios:"));
     Scenarios.ALL.forEach(each -> lines.add("  %-19s  %s".formatted(each, each.description())));
@@ -211,121 +183,38 @@ public final class HuntCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    budget.validate();
-    ClusterPlan plan = cluster.plan(terminal, system, SystemUnderTest::fastestDeployment);
-    List<KnownFinding> known = knownOptions.read(terminal);
-    if (!plan.tested().reportsProbes(plan.deployment())
-        && known.stream().anyMatch(entry -> entry.finding().equals(KnownFindings.REPORTED))) {
-      terminal.warn(
-          "labrys: 'reported' has no effect: without a simulation of the patched %s, no finding's cause can be proven%n"
-              .formatted(plan.system()));
+    Set<HuntRequest.Option> options = EnumSet.noneOf(HuntRequest.Option.class);
+    if (failFast) {
+      options.add(HuntRequest.Option.FAIL_FAST);
     }
-    new CampaignScreen(terminal).showExpired(known);
-    return hunt(swarmWithFallback(coverage ? withCoverage(plan) : plan, known), known);
-  }
-
-  /// Uses processes if a server can't be simulated here, unless the user has chosen the deployment
-  /// and the server is the obstacle.
-  private Swarm swarmWithFallback(ClusterPlan plan, List<KnownFinding> known) throws IOException {
-    try {
-      return swarm(plan, known);
-    } catch (NotSimulatedException e) {
-      boolean isUnsupportedHere =
-          plan.tested().simulatesBinaries(plan.deployment()) && Stub.obstacle().isPresent();
-      if (cluster.hasDeployment() && !isUnsupportedHere) {
-        throw CommandFailure.unavailable(Diagnosis.messageOf(e));
-      }
-      terminal.warn(
-          "labrys: hunting on real processes, which is much slower, because %s can't be simulated: %s%n"
-              .formatted(plan.system(), Objects.requireNonNull(e.getCause()).getMessage()));
-      return swarm(plan.with(Deployment.PROCESSES), known);
+    if (noShrink) {
+      options.add(HuntRequest.Option.NO_SHRINKING);
     }
-  }
-
-  private ClusterPlan withCoverage(ClusterPlan plan) {
-    if (drivers
-        .of(plan.withFirstAlternatives())
-        .simulated()
-        .filter(SimulatedSystem::supportsCoverage)
-        .isEmpty()) {
-      throw CommandFailure.usage(
-          "can't measure the coverage of %s: it must be simulated, and have a system file with the field 'coverage'"
-              .formatted(plan.system()));
+    if (coverage) {
+      options.add(HuntRequest.Option.COVERAGE);
     }
-    return plan.with(plan.nodes(), plan.settings().with(SimulatedSystem.COVERAGE_SETTING, "true"));
-  }
-
-  private int hunt(Swarm swarm, List<KnownFinding> known) throws IOException {
-    ClusterPlan plan = swarm.cluster();
-    RunExecutor executor =
-        new RunExecutor(
-                terminal.folder(out),
-                drivers,
-                plan,
-                parallel == null ? RunExecutor.defaultParallel(drivers, plan) : parallel)
-            // Otherwise, a frequent violation would end runs before they reach any other.
-            .endingAtViolation(failFast);
-    Origin origin = origin(plan, known);
-    Scope scope = Scope.of(swarm, drivers);
-    Hunt.Shrinking shrinking =
-        noShrink || !executor.isDeterministic()
-            ? Hunt.Shrinking.NONE
-            : budget.shrinking(plan.deployment(), isLibrary(plan));
+    HuntRequest request =
+        new HuntRequest(
+            cluster.selection(system, terminal.path("")),
+            settings.values(),
+            budget.budget(),
+            scenarios,
+            workloads,
+            knownOptions.read(terminal),
+            options,
+            Optional.ofNullable(parallel),
+            terminal.folder(out),
+            arguments());
     CampaignScreen screen = new CampaignScreen(terminal);
-    Deadline deadline = budget.start(plan.deployment());
-    ResultsFolder folder = ResultsFolder.create(terminal.folder(out), origin);
-    try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt);
-        Closeable _ = screen.list(folder, origin);
-        Hints hints = new Hints(drivers, PlannedRun.drawnFrom(swarm, new Seed(budget.seed())))) {
-      screen.log(
-          "hunting for violations in %s %s for %s"
-              .formatted(
-                  plan.system(),
-                  RunText.place(plan.deploymentText()),
-                  budget.describe(plan.deployment())));
-      Tally tally =
-          new Hunt(
-                  executor,
-                  screen,
-                  failFast,
-                  shrinking,
-                  Optional.of(hints)
-                      .filter(_ -> !shrinking.equals(Hunt.Shrinking.NONE) && Hints.supports(plan)))
-              .perform(budget.select(swarm), deadline);
-      if (tally.equals(Tally.EMPTY) && !deadline.isInterrupted()) {
-        screen.log("no run finished within the time limit; increase --time");
-      }
-
-      return screen.conclude(
-          Results.of(origin, budget.shard(), scope, tally, deadline),
-          Nights.NONE,
-          folder,
-          coverage && tally.runs() > 0 ? writeCoverage(plan, folder) : Map.of());
+    Swarm swarm = request.prepare(drivers, screen);
+    Deadline stop = Deadline.none();
+    try (Closeable _ = terminal.stopOnInterrupt(stop::interrupt)) {
+      return screen.conclude(request.perform(swarm, drivers, screen, stop));
     }
   }
 
-  private boolean isLibrary(ClusterPlan plan) throws IOException {
-    Optional<SimulatedSystem> system = drivers.of(plan).simulated();
-    return system.isPresent() && !system.get().features().contains(Feature.PROCESS);
-  }
-
-  /// Returns the page with the coverage of the library, by its summary.
-  private Map<String, Path> writeCoverage(ClusterPlan plan, ResultsFolder folder)
-      throws IOException {
-    Path directory = folder.path().resolve("coverage");
-    try {
-      String total = drivers.of(plan).simulated().orElseThrow().writeCoverage(directory);
-      Path page = directory.resolve("index.html");
-      terminal.print("library coverage: %s: %s%n".formatted(total, terminal.displayPath(page)));
-      return Map.of("Library coverage: " + total, page);
-    } catch (SystemMissingException e) {
-      // The verdict stands, and must remain the exit code.
-      terminal.warn("labrys: %s%n".formatted(e.getMessage()));
-      return Map.of();
-    }
-  }
-
-  private Origin origin(ClusterPlan plan, List<KnownFinding> known) {
+  /// Returns the arguments that affect what the runs do.
+  private List<String> arguments() {
     List<String> arguments = new ArrayList<>(Stream.ofNullable(system).toList());
     for (OptionSpec option : command.options()) {
       if (!CONTROL_OPTIONS.contains(option.longestName())) {
@@ -334,29 +223,6 @@ public final class HuntCommand implements Callable<Integer> {
             .forEach(value -> arguments.addAll(List.of(option.longestName(), value)));
       }
     }
-    return new Origin(
-        Origin.Kind.HUNT,
-        plan.tested().name(),
-        drivers.of(plan).version().orElse(""),
-        ExperimentFile.Versions.ofLabrys(),
-        arguments,
-        Optional.of(budget.seed()),
-        budget.runs(),
-        known);
-  }
-
-  private Swarm swarm(ClusterPlan plan, List<KnownFinding> known) throws IOException {
-    List<Scenario> selected = scenarios.stream().map(Scenarios::named).toList();
-    new CampaignScreen(terminal).showSources(plan.withFirstAlternatives(), drivers);
-    KnownFindings accepted = new KnownFindings(plan.label(cluster.settings()), known).current();
-    Swarm swarm =
-        Swarm.of(
-                plan,
-                plan.hosts().isEmpty() ? cluster.chosenNodes() : OptionalInt.of(plan.nodes()),
-                accepted,
-                drivers)
-            .tuned(tuning.tuning());
-    swarm = workloads.isEmpty() ? swarm : swarm.running(workloads);
-    return selected.isEmpty() ? swarm : swarm.only(selected);
+    return arguments;
   }
 }

@@ -24,6 +24,7 @@ import dev.labrys.harness.experiment.store.Replay;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.hunt.Calibration;
 import dev.labrys.harness.report.Seconds;
+import dev.labrys.harness.results.Scope;
 import dev.labrys.history.record.Guarantee;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -137,7 +138,7 @@ public final class KeepCommand implements Callable<Integer> {
       throws IOException {
     ClusterPlan cluster = candidates.getFirst().cluster();
     CampaignScreen screen = new CampaignScreen(terminal);
-    screen.showSources(cluster, drivers);
+    Scope.logSources(cluster, drivers, screen);
     screen.log("measuring how often new seeds show " + violation.title());
     RunExecutor executor = new RunExecutor(source.path().resolveSibling(""), drivers, cluster);
     Optional<String> cause =

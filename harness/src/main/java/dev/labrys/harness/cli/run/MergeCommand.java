@@ -5,6 +5,7 @@ import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.results.Merge;
 import dev.labrys.harness.results.Night;
 import dev.labrys.harness.results.Nights;
+import dev.labrys.harness.results.Publisher;
 import dev.labrys.harness.results.Results;
 import dev.labrys.harness.results.ResultsFolder;
 import dev.labrys.harness.results.RunIndex;
@@ -101,8 +102,9 @@ public final class MergeCommand implements Callable<Integer> {
           Nights.read(parent, name, screen).filter(other -> other.results().shard().isEmpty());
       Nights.prune(parent, name, maxBytes);
     }
-    try (Closeable _ = screen.list(folder, merged.origin())) {
-      int code = screen.conclude(merged, earlier, folder, Map.of());
+    Publisher publisher = new Publisher(folder, merged.origin(), screen);
+    try (Closeable _ = publisher.list()) {
+      int code = screen.conclude(publisher.publish(merged, earlier, Map.of()));
       notifications.send(terminal, merged, earlier, folder);
       return code;
     }

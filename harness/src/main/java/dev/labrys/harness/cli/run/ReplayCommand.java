@@ -3,11 +3,11 @@ package dev.labrys.harness.cli.run;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.harness.api.ReportedRun;
 import dev.labrys.harness.campaign.Deadline;
 import dev.labrys.harness.campaign.Hints;
 import dev.labrys.harness.campaign.PlannedRun;
 import dev.labrys.harness.campaign.RunExecutor;
-import dev.labrys.harness.cli.output.RunText;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
@@ -16,6 +16,7 @@ import dev.labrys.harness.experiment.Divergence;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.Run;
 import dev.labrys.harness.experiment.RunResult;
+import dev.labrys.harness.experiment.RunText;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.spec.ExperimentFile;
@@ -29,8 +30,10 @@ import dev.labrys.harness.hunt.Retest;
 import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.results.Nights;
+import dev.labrys.harness.results.Publisher;
 import dev.labrys.harness.results.Results;
 import dev.labrys.harness.results.ResultsFolder;
+import dev.labrys.harness.results.Scope;
 import dev.labrys.harness.scenario.Swarm;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
@@ -234,7 +237,7 @@ public final class ReplayCommand implements Callable<Integer> {
                 exactFaults ? withRecordedFaults(stored, source) : stored, terminal, used));
     Deployment deployment = experiment.cluster().deployment();
     requireInspectable(experiment.cluster());
-    new CampaignScreen(terminal).showSources(experiment.cluster(), used);
+    Scope.logSources(experiment.cluster(), used, new CampaignScreen(terminal));
     if (!isInspecting() && (seeds != null || original.hasOverrides(experiment.cluster()))) {
       return perform(fixTest(experiment, source)).exitCode();
     }
@@ -254,16 +257,15 @@ public final class ReplayCommand implements Callable<Integer> {
           run.stop();
           session.ifPresent(DebugSession::cancel);
         })) {
-      RunReport report =
-          new RunScreen(terminal, experiment, isTraced || session.isPresent()).watch(run);
+      ReportedRun watched = new RunScreen(terminal, run, isTraced || session.isPresent()).watch();
       if (deployment == stored.cluster().deployment() && !original.hasOverrides(stored.cluster())) {
         inheritFinding(source, folder);
       }
-      printVerdict(report, run, experiment, source, deadline);
+      printVerdict(watched, run, experiment, source, deadline);
       if (deployment.has(Guarantee.REPEATABLE) && !exactFaults && !deadline.isInterrupted()) {
-        compare(source, run.result().record());
+        compare(source, watched.result().record());
       }
-      return ExitCode.of(report.conclusion().status()).code();
+      return ExitCode.of(watched.result().conclusion().status()).code();
     } catch (UnsupportedOperationException e) {
       throw CommandFailure.unavailable(Diagnosis.messageOf(e));
     }
@@ -284,8 +286,9 @@ public final class ReplayCommand implements Callable<Integer> {
   }
 
   private void printVerdict(
-      RunReport report, Run run, Experiment experiment, RunFolder source, Deadline deadline)
+      ReportedRun watched, Run run, Experiment experiment, RunFolder source, Deadline deadline)
       throws IOException {
+    RunReport report = watched.report();
     Layout verdict =
         RunText.of(
             report,
@@ -299,7 +302,7 @@ public final class ReplayCommand implements Callable<Integer> {
               .formatted(Replay.defaultSeeds(experiment)));
     }
     if (hints) {
-      hintsFor(experiment, run.result().mainViolation(source), deadline)
+      hintsFor(experiment, watched.result().mainViolation(source), deadline)
           .forEach(hint -> verdict.field("hint", hint));
     }
     if (trace || json) {
@@ -425,7 +428,7 @@ public final class ReplayCommand implements Callable<Integer> {
     for (Experiment plan : test.experiments(file)) {
       plans.add(original.authorize(plan, terminal, drivers));
     }
-    new CampaignScreen(terminal).showSources(plans.getFirst().cluster(), drivers);
+    Scope.logSources(plans.getFirst().cluster(), drivers, new CampaignScreen(terminal));
     return new Retest(
         plans, plans, seeds == null ? test.seeds() : seeds, test.invariant(), Optional.of(test));
   }
@@ -438,10 +441,12 @@ public final class ReplayCommand implements Callable<Integer> {
     CampaignScreen screen = new CampaignScreen(terminal);
     Deadline deadline = Deadline.none();
     ResultsFolder folder = ResultsFolder.create(terminal.folder(out), retest.origin());
+    Publisher publisher = new Publisher(folder, retest.origin(), screen);
     try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt);
-        Closeable _ = screen.list(folder, retest.origin())) {
-      Results results = retest.perform(executor, deadline, screen);
-      return new Outcome(results, screen.conclude(results, Nights.NONE, folder, Map.of()));
+        Closeable _ = publisher.list()) {
+      Results results = retest.perform(executor, deadline, publisher);
+      return new Outcome(
+          results, screen.conclude(publisher.publish(results, Nights.NONE, Map.of())));
     }
   }
 

@@ -1,33 +1,28 @@
 package dev.labrys.harness.cli.run;
 
+import dev.labrys.harness.api.RunRequest;
 import dev.labrys.harness.cli.output.OutputOptions;
-import dev.labrys.harness.cli.output.RunText;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.Run;
-import dev.labrys.harness.experiment.spec.ClusterPlan;
-import dev.labrys.harness.experiment.spec.Experiment;
-import dev.labrys.harness.experiment.spec.ExperimentBuilder;
-import dev.labrys.harness.experiment.spec.HuntContext;
-import dev.labrys.harness.experiment.spec.KnownFindings;
-import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.experiment.RunText;
+import dev.labrys.harness.experiment.spec.ClusterSelection;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.systemfile.SystemUnderTest;
-import dev.labrys.history.record.Timed;
-import dev.labrys.nemesis.liveness.AvailabilityPlan;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /// `labrys run`: tests a cluster.
 @Command(
@@ -76,9 +71,6 @@ import picocli.CommandLine.Parameters;
     })
 public final class RunCommand implements Callable<Integer> {
 
-  /// The minimum time for the random faults of a default run.
-  private static final Duration FAULT_TIME = Duration.ofSeconds(20);
-
   private final Terminal terminal;
   private final Drivers drivers;
 
@@ -91,11 +83,22 @@ public final class RunCommand implements Callable<Integer> {
   @ArgGroup(validate = false, heading = "%nCluster:%n")
   private ClusterArguments cluster = new ClusterArguments();
 
-  @ArgGroup(validate = false, heading = "%nWorkload:%n")
-  private LoadOptions load = new LoadOptions();
+  private final SettingOptions settings = new SettingOptions();
 
-  @ArgGroup(validate = false, heading = "%nFaults:%n")
-  private NemesisOptions nemesis = new NemesisOptions();
+  @Option(
+      names = {"-f", "--faults"},
+      paramLabel = "FAULTS",
+      description = {
+        "Kinds of faults to inject at random times, as in 'kill,isolate:target=leader'; see"
+            + " --list. 'auto' selects the possible ones that Raft must tolerate, 'auto:KINDS'"
+            + " skips those that are impossible here, and 'none' injects nothing.",
+        "A path, which must contain . or /, selects a schedule, a plan, or the directory of a"
+            + " saved run whose faults to repeat. See docs/reference/faults.md.",
+        "Default: auto:"
+            + SystemUnderTest.DEFAULT_FAULTS
+            + ", unless the system has its own, after the loss of a minority."
+      })
+  private @Nullable String faults;
 
   @ArgGroup(validate = false, heading = "%nSeed and output:%n")
   private OutputOptions output = new OutputOptions();
@@ -105,94 +108,52 @@ public final class RunCommand implements Callable<Integer> {
     this.drivers = drivers;
   }
 
+  @Spec
+  void addSettings(CommandSpec spec) {
+    settings.addAllTo(spec, "%nWorkload and bound:%n");
+  }
+
   @Override
   public Integer call() throws IOException {
+    ClusterSelection selection = cluster.selection(system, terminal.path(""));
     if (output.isList()) {
-      terminal.say(RunList.text(plan(), drivers));
+      terminal.say(RunList.text(selection.plan(SystemUnderTest::defaultDeployment), drivers));
       return ExitCode.SUCCESS.code();
     }
-    Path parent = terminal.folder(output.out());
-    Experiment experiment = experiment();
-
-    if (output.keepsData() && !experiment.cluster().hosts().isEmpty()) {
+    if (output.keepsData() && !selection.hosts().isEmpty()) {
       throw CommandFailure.usage(
           "the data of nodes on other hosts is not collected: omit --keep-data");
     }
-    RunFolder folder = RunFolder.create(parent, experiment.name(), Instant.now());
-    Run run =
-        Run.of(experiment, folder, drivers)
-            .keepingData(output.keepsData())
-            .endingAtViolation(output.endsAtViolation());
+    RunRequest request =
+        new RunRequest(
+            selection,
+            settings.values(),
+            Optional.ofNullable(faults),
+            output.seed(),
+            terminal.folder(output.out()));
+    try {
+      return perform(
+          request
+              .prepare(drivers, new CampaignScreen(terminal))
+              .keepingData(output.keepsData())
+              .endingAtViolation(output.endsAtViolation()));
+    } catch (UnsupportedOperationException e) {
+      throw CommandFailure.unavailable(
+          Diagnosis.messageOf(e) + "\n  use --faults auto:KINDS to skip unsupported faults");
+    }
+  }
 
+  private int perform(Run run) throws IOException {
     // An interrupted run still prints a verdict for the partial history.
     try (Closeable _ = terminal.stopOnInterrupt(run::stop)) {
-      RunReport report = new RunScreen(terminal, experiment, /* isQuiet= */ false).watch(run);
-
+      RunReport report = new RunScreen(terminal, run, /* isQuiet= */ false).watch().report();
       terminal.print(
-          RunText.of(report, experiment, terminal.displayPath(folder.path()), terminal.style()));
+          RunText.of(
+              report,
+              run.experiment(),
+              terminal.displayPath(run.folder().path()),
+              terminal.style()));
       return ExitCode.of(report.conclusion().status()).code();
-    } catch (UnsupportedOperationException e) {
-      throw unsupported(e);
     }
-  }
-
-  private static CommandFailure unsupported(UnsupportedOperationException reason) {
-    return CommandFailure.unavailable(
-        Diagnosis.messageOf(reason) + "\n  use --faults auto:KINDS to skip unsupported faults");
-  }
-
-  private ClusterPlan plan() throws IOException {
-    return cluster.plan(terminal, system, SystemUnderTest::defaultDeployment);
-  }
-
-  private Experiment experiment() throws IOException {
-    try {
-      ClusterPlan plan = plan();
-      ExperimentBuilder builder = Experiment.builder(plan).seed(output.seed());
-      builder.huntContext(
-          new HuntContext(List.of(), cluster.chosenNodes().isPresent(), KnownFindings.NONE));
-      load.applyTo(builder);
-
-      Experiment experiment =
-          withTimeForPlan(builder.nemesis(nemesis.nemesis(plan, load.tuning(), terminal)).build());
-      new CampaignScreen(terminal).showSources(plan, drivers);
-      // Validate before starting the cluster.
-      List<String> omitted = Run.check(experiment, drivers);
-      omitted.forEach(message -> terminal.warn("labrys: %s%n".formatted(message)));
-      return experiment;
-    } catch (UnsupportedOperationException e) {
-      throw unsupported(e);
-    }
-  }
-
-  /// Extends the default time to fit the plan, and rejects a chosen one that does not.
-  private Experiment withTimeForPlan(Experiment experiment) {
-    if (!load.hasTime()
-        && experiment.nemesis().demands().contains(Experiment.Demand.MINORITY_LOSS)) {
-      return experiment.toBuilder().time(defaultTime(experiment)).build();
-    }
-    if (experiment.planNanos() <= experiment.quietNanos()) {
-      return experiment;
-    }
-    Duration time = experiment.timeForPlan();
-
-    String reason =
-        "the plan takes %s, and the cluster then needs time to recover"
-            .formatted(Timed.seconds(experiment.planNanos()));
-    if (load.hasTime()) {
-      throw CommandFailure.usage(
-          "%s: increase --time to %ds, or omit it".formatted(reason, time.toSeconds()));
-    }
-    terminal.warn("labrys: %s: using --time %ds%n".formatted(reason, time.toSeconds()));
-    return experiment.toBuilder().time(time).build();
-  }
-
-  /// Returns the time for the loss of a minority, random faults, and the recovery from them.
-  private static Duration defaultTime(Experiment experiment) {
-    AvailabilityPlan times =
-        experiment.cluster().availabilityPlan(experiment.nemesis().recovery(), _ -> true);
-    long lossNanos = times.startNanos() + times.windowNanos();
-    return Duration.ofNanos(
-        lossNanos + Math.max(lossNanos, FAULT_TIME.toNanos()) + times.windowNanos());
   }
 }

@@ -18,6 +18,7 @@ import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.Listing;
 import dev.labrys.harness.report.StoryText;
 import dev.labrys.harness.results.RunIndex;
+import dev.labrys.harness.results.Scope;
 import dev.labrys.history.record.Guarantee;
 import java.io.Closeable;
 import java.io.IOException;
@@ -87,7 +88,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                     folder.name() + " has no violation, so there is nothing to shrink"));
     Experiment failing = stored.authorize(folder.readExperiment(), terminal, drivers);
     CampaignScreen screen = new CampaignScreen(terminal);
-    screen.showSources(failing.cluster(), drivers);
+    Scope.logSources(failing.cluster(), drivers, screen);
     RunExecutor executor = new RunExecutor(terminal.folder(out), drivers, failing.cluster());
     try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt)) {
       screen.log("shrinking " + violation.describe());

@@ -2,13 +2,14 @@ package dev.labrys.harness.cli.run;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.Run;
+import dev.labrys.harness.experiment.RunReporter;
+import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.AtomicFile;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
@@ -25,6 +26,7 @@ import dev.labrys.harness.repro.StallRun;
 import dev.labrys.harness.repro.StallText;
 import dev.labrys.harness.results.RunIndex;
 import dev.labrys.harness.systemfile.SystemUnderTest;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.nemesis.liveness.SleepStall;
 import dev.labrys.nemesis.liveness.SleepStall.Cause;
@@ -231,10 +233,12 @@ public final class SleepStallCommand implements Callable<Integer> {
                 RunFolder.create(terminal.folder(out), experiment.name(), Instant.now()),
                 drivers)
             .stoppingWhen(() -> isInterrupted);
+    RunResult result;
     try (Closeable _ =
         new CampaignScreen(terminal)
             .show(() -> "searching for the shortest delay that deposes the leader")) {
-      search = run.perform();
+      result = run.perform();
+      search = RunReporter.write(run.folder(), result);
     }
     OptionalLong worst =
         cluster.deployment().has(Guarantee.VIRTUAL_TIME)
@@ -242,7 +246,7 @@ public final class SleepStallCommand implements Callable<Integer> {
             : Stream.concat(Stream.of(search), runs.stream().map(StallRun::report))
                 .mapToLong(report -> report.stalls().longestNanos())
                 .max();
-    delay = DeposingDelay.describe(run.result().record().events(), worst) + "\n";
+    delay = DeposingDelay.describe(result.record().events(), worst) + "\n";
     searchViolations =
         search.violations().stream()
             .map(violation ->
@@ -314,7 +318,8 @@ public final class SleepStallCommand implements Callable<Integer> {
   }
 
   private static SleepStall stall(ClusterPlan cluster, Cause cause, Duration length) {
-    return new SleepStall(cause, length, cluster.electionTimeout(), cluster.recovery(Tuning.NONE));
+    return new SleepStall(
+        cause, length, cluster.electionTimeout(), cluster.recovery(TestSettings.NONE));
   }
 
   /// Runs `stall` until a run is conclusive, and returns the last run.

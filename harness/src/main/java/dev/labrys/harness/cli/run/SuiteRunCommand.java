@@ -139,7 +139,7 @@ public final class SuiteRunCommand implements Callable<Integer> {
     SuiteRun run = prepare(suite, options, screen);
     Deadline deadline = Deadline.none();
     try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt);
-        Closeable _ = screen.list(run.folder(), run.results().origin())) {
+        Closeable _ = run.publisher().list()) {
       Results results = run.perform(deadline);
       if (!results.isFinished()) {
         screen.log("interrupted; to continue, repeat the command with --resume");
@@ -149,7 +149,7 @@ public final class SuiteRunCommand implements Callable<Integer> {
       } catch (IOException | UncheckedIOException e) {
         screen.log("old runs could not be deleted: " + e);
       }
-      int code = screen.conclude(results, run.earlier(), run.folder(), Map.of());
+      int code = screen.conclude(run.publisher().publish(results, run.earlier(), Map.of()));
       notifications.send(terminal, results, run.earlier(), run.folder());
       return code;
     }

@@ -1,7 +1,6 @@
 package dev.labrys.harness.cli.run;
 
 import dev.labrys.checker.result.Conclusion;
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.harness.campaign.Survival;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Diagnosis;
@@ -9,11 +8,14 @@ import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.Run;
+import dev.labrys.harness.experiment.RunReporter;
+import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.systemfile.SystemUnderTest;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.nemesis.liveness.GrayFailure;
 import java.io.Closeable;
 import java.io.IOException;
@@ -139,7 +141,7 @@ public final class SurviveCommand implements Callable<Integer> {
               cluster,
               failure,
               drivers.of(cluster).capabilities(),
-              Tuning.NONE,
+              TestSettings.NONE,
               Optional.ofNullable(maxOutage));
     } catch (UnsupportedOperationException e) {
       terminal.say(ROW.formatted(failure, promised, "", "", "", "not tested") + "\n");
@@ -152,13 +154,15 @@ public final class SurviveCommand implements Callable<Integer> {
                 RunFolder.create(terminal.folder(out), experiment.name(), Instant.now()),
                 drivers)
             .stoppingWhen(() -> isInterrupted);
+    RunResult result;
     try (Closeable _ =
         new CampaignScreen(terminal)
             .show(() -> failure + ": " + run.progress().snapshot().step())) {
-      run.perform();
+      result = run.perform();
+      RunReporter.write(run.folder(), result);
     }
-    Conclusion conclusion = run.result().conclusion();
-    Optional<Survival> survival = Survival.of(run.result().record());
+    Conclusion conclusion = result.conclusion();
+    Optional<Survival> survival = Survival.of(result.record());
 
     ExitCode code = ExitCode.of(conclusion.status());
     terminal.say(

@@ -3,10 +3,10 @@ package dev.labrys.harness.experiment.preflight;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.harness.experiment.StartedCluster;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.history.record.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class GroupCheck {
   private GroupCheck() {}
 
   static SystemCheck.Result perform(StartedCluster started, ClusterPlan plan) {
-    long deadline = System.nanoTime() + plan.recovery(Tuning.NONE).toNanos();
+    long deadline = System.nanoTime() + plan.recovery(TestSettings.NONE).toNanos();
     // Creating a client starts the gateways.
     try (Client _ = started.client(0, Client.Routing.LEADER)) {
       SystemCheck.Result result = examine(started.cluster());

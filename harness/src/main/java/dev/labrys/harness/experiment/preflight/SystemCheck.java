@@ -17,6 +17,7 @@ import dev.labrys.harness.experiment.RealDriver;
 import dev.labrys.harness.experiment.StartedCluster;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.store.RunFolder;
+import dev.labrys.harness.systemfile.TestSetting;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
@@ -97,7 +98,9 @@ public final class SystemCheck {
     this.cluster = started.cluster();
     this.electionTimeoutNanos = plan.electionTimeout().toNanos();
     this.toleratesKills = !plan.notTolerated().contains(Hazard.KILL);
-    this.timeout = Collections.max(List.of(TIMEOUT, plan.tuning().clientTimeout().orElse(TIMEOUT)));
+    this.timeout =
+        Collections.max(
+            List.of(TIMEOUT, plan.testSettings().find(TestSetting.CLIENT_TIMEOUT).orElse(TIMEOUT)));
     this.mapsHttp = plan.tested().mapsHttp();
     this.listener = listener;
   }

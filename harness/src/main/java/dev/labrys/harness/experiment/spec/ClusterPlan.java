@@ -11,7 +11,6 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.existing.ClusterFile;
@@ -19,6 +18,8 @@ import dev.labrys.cluster.process.RemoteHost;
 import dev.labrys.harness.systemfile.Fixes;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
+import dev.labrys.harness.systemfile.TestSetting;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
@@ -276,18 +277,22 @@ public record ClusterPlan(
 
   /// Returns the recovery bound and the load that the system file sets. The file of a running
   /// cluster has its own limits on the load.
-  public Tuning tuning() {
-    return running.isPresent() ? tested().tuning().withoutLoad() : tested().tuning();
+  public TestSettings testSettings() {
+    return running.isPresent()
+        ? tested().testSettings().without(TestSetting.RATE).without(TestSetting.CLIENTS)
+        : tested().testSettings();
   }
 
   /// Returns the time within which a healthy majority must make progress.
-  public Duration recovery(Tuning chosen) {
-    Tuning all = chosen.or(tuning());
+  public Duration recovery(TestSettings chosen) {
+    TestSettings all = chosen.or(testSettings());
     // After a split vote, the next election begins another timeout later.
     Duration elections = electionTimeout().multipliedBy(RECOVERY_ELECTIONS);
     // A client may lose a request before an election, and another during it.
-    Duration retries = all.clientTimeout().orElse(Duration.ZERO).multipliedBy(5).dividedBy(2);
-    return all.recovery().orElse(Collections.max(List.of(MIN_RECOVERY, elections, retries)));
+    Duration retries =
+        all.find(TestSetting.CLIENT_TIMEOUT).orElse(Duration.ZERO).multipliedBy(5).dividedBy(2);
+    return all.find(TestSetting.RECOVERY)
+        .orElse(Collections.max(List.of(MIN_RECOVERY, elections, retries)));
   }
 
   /// Returns the steps that test availability, with those of the possible faults that the system

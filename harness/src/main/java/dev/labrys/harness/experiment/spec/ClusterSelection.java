@@ -41,6 +41,8 @@ public record ClusterSelection(
     String image,
     List<JavaCode> java,
     List<RemoteHost.Name> hosts) {
+  public static final int DEFAULT_NODES = 5;
+
   /// The names of the fields, which are also those of the options.
   public static final Set<String> FIELDS =
       Set.of("system", "deploy", "nodes", "set", "links", "image", "java", "hosts");
@@ -119,6 +121,12 @@ public record ClusterSelection(
     Path file = directory.resolve(name);
     ComposeSpec.rejectComposeFile(file, Files.readString(file, StandardCharsets.ISO_8859_1));
     return ClusterFile.isClusterFile(file);
+  }
+
+  /// Returns the cluster, with one node for each host, or else [#DEFAULT_NODES].
+  public ClusterPlan plan(Function<SystemUnderTest, Deployment> defaultDeployment)
+      throws IOException {
+    return plan(defaultDeployment, hosts.isEmpty() ? DEFAULT_NODES : hosts.size());
   }
 
   /// Returns the cluster, with defaults for what was not selected. An image implies containers.

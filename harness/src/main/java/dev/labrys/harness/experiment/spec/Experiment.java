@@ -3,7 +3,8 @@ package dev.labrys.harness.experiment.spec;
 import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.config.Tuning;
+import dev.labrys.harness.systemfile.TestSetting;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.workload.Generator;
@@ -60,33 +61,51 @@ public record Experiment(
         .shrunk(isShrunk);
   }
 
-  /// The workload and client options.
-  ///
-  /// @param time the duration of the load
-  /// @param rate the total number of operations per second; 0 means unlimited
-  /// @param timeout the time after which the outcome of an operation counts as unknown
-  public record Load(
-      String workload,
-      int clients,
-      double rate,
-      Duration time,
-      Duration timeout,
-      Client.Routing routing) {
-
-    /// The maximum length of a run.
-    public static final Duration MAX_TIME = Duration.ofDays(7);
-
+  /// The value of each [TestSetting], except the recovery bound, which belongs to the faults.
+  public record Load(TestSettings settings) {
     public Load {
-      InvalidInputException.require(
-          clients >= 1 && clients <= Tuning.MAX_CLIENTS,
-          "the number of clients must be between 1 and 10000, not " + clients);
-      InvalidInputException.require(
-          rate >= 0 && rate <= Tuning.MAX_RATE,
-          "the rate must be between 0 and 1000000, not " + rate);
-      InvalidInputException.require(
-          time.isPositive() && time.compareTo(MAX_TIME) <= 0,
-          "the time must be positive and at most 7 days");
-      InvalidInputException.require(timeout.isPositive(), "the client timeout must be positive");
+      settings = settings.without(TestSetting.RECOVERY).withDefaults();
+    }
+
+    public Load(
+        String workload,
+        int clients,
+        double rate,
+        Duration time,
+        Duration timeout,
+        Client.Routing routing) {
+      this(
+          TestSettings.NONE
+              .with(TestSetting.WORKLOAD, workload)
+              .with(TestSetting.CLIENTS, clients)
+              .with(TestSetting.RATE, rate)
+              .with(TestSetting.TIME, time)
+              .with(TestSetting.CLIENT_TIMEOUT, timeout)
+              .with(TestSetting.ROUTE, routing));
+    }
+
+    public String workload() {
+      return settings.get(TestSetting.WORKLOAD);
+    }
+
+    public int clients() {
+      return settings.get(TestSetting.CLIENTS);
+    }
+
+    public double rate() {
+      return settings.get(TestSetting.RATE);
+    }
+
+    public Duration time() {
+      return settings.get(TestSetting.TIME);
+    }
+
+    public Duration timeout() {
+      return settings.get(TestSetting.CLIENT_TIMEOUT);
+    }
+
+    public Client.Routing routing() {
+      return settings.get(TestSetting.ROUTE);
     }
   }
 

@@ -3,10 +3,11 @@ package dev.labrys.harness.experiment.spec;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.ClientFactory;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.experiment.spec.Experiment.Load;
 import dev.labrys.harness.experiment.spec.Experiment.NemesisPlan;
+import dev.labrys.harness.systemfile.TestSetting;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.Plan;
 import java.time.Duration;
@@ -18,11 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// after that workload, and injects no faults. For a running cluster, the limits in the cluster
 /// file are the default rate and number of clients, and cannot be exceeded.
 public final class ExperimentBuilder {
-  public static final int DEFAULT_CLIENTS = 20;
-  public static final int DEFAULT_RATE = 1_000;
-  public static final int SIMULATED_SERVER_RATE = 30;
-  public static final int DEFAULT_TIME_SECONDS = 30;
-  public static final int DEFAULT_TIMEOUT_SECONDS = 2;
+  private static final double SIMULATED_SERVER_RATE = 30;
 
   private static final int LIGHT_CLIENTS = 10;
   private static final int LIGHT_RATE = 300;
@@ -31,13 +28,15 @@ public final class ExperimentBuilder {
   private ClusterPlan cluster;
   private @Nullable String name;
   private @Nullable Long seed;
-  private @Nullable String workload;
-  private @Nullable Integer clients;
-  private @Nullable Double rate;
-  private Duration time = Duration.ofSeconds(DEFAULT_TIME_SECONDS);
-  private @Nullable Duration timeout;
-  private Tuning tuning = Tuning.NONE;
-  private Client.@Nullable Routing routing;
+  private TestSettings settings = TestSettings.NONE;
+
+  /// The settings that the user has chosen. Unlike the others, they determine the recovery bound.
+  private TestSettings chosen = TestSettings.NONE;
+
+  /// Whether [#settings] needs no defaults. Those of the cluster would load its system, which a
+  /// saved run must not do before it is trusted.
+  private boolean isComplete;
+
   private @Nullable NemesisPlan nemesis;
   private HuntContext huntContext = HuntContext.NONE;
   private boolean isShrunk;
@@ -61,64 +60,58 @@ public final class ExperimentBuilder {
     return this;
   }
 
+  public <T> ExperimentBuilder set(TestSetting<T> setting, T value) {
+    settings = settings.with(setting, value);
+    return this;
+  }
+
   /// Sets the workload by name, optionally with options, as in `register:keys=5`.
   public ExperimentBuilder workload(String workload) {
-    this.workload = workload;
-    return this;
+    return set(TestSetting.WORKLOAD, workload);
   }
 
   public ExperimentBuilder clients(int clients) {
-    this.clients = clients;
-    return this;
+    return set(TestSetting.CLIENTS, clients);
   }
 
-  /// Sets the total number of operations per second; 0 means unlimited.
   public ExperimentBuilder rate(double rate) {
-    this.rate = rate;
-    return this;
+    return set(TestSetting.RATE, rate);
   }
 
   public ExperimentBuilder time(Duration time) {
-    this.time = time;
-    return this;
+    return set(TestSetting.TIME, time);
   }
 
   public ExperimentBuilder timeout(Duration timeout) {
-    this.timeout = timeout;
-    return this;
+    return set(TestSetting.CLIENT_TIMEOUT, timeout);
   }
 
   public ExperimentBuilder routing(Client.Routing routing) {
-    this.routing = routing;
+    return set(TestSetting.ROUTE, routing);
+  }
+
+  /// Replaces all settings.
+  public ExperimentBuilder load(Load load) {
+    settings = load.settings();
+    isComplete = true;
     return this;
   }
 
-  /// Sets the workload and all client options.
-  public ExperimentBuilder load(Load load) {
-    this.workload = load.workload();
-    return clients(load.clients())
-        .rate(load.rate())
-        .time(load.time())
-        .timeout(load.timeout())
-        .routing(load.routing());
-  }
-
-  /// Sets the values that are present in `chosen`. Its recovery bound applies only to faults that
-  /// are set after this call.
-  public ExperimentBuilder tuned(Tuning chosen) {
-    tuning = chosen;
-    chosen.clientTimeout().ifPresent(this::timeout);
-    chosen.rate().ifPresent(this::rate);
-    chosen.clients().ifPresent(this::clients);
+  /// Sets the values that the user has chosen. Their recovery bound applies only to faults that are
+  /// set after this call.
+  public ExperimentBuilder with(TestSettings values) {
+    chosen = values;
+    settings = values.or(settings);
     return this;
   }
 
   /// Reduces the load to a level that slow systems and shared machines can sustain.
   public ExperimentBuilder lightLoad() {
-    return clients(Math.min(clientsOrDefault(), LIGHT_CLIENTS))
-        .rate(Math.min(rateOrDefault(), LIGHT_RATE))
+    Load load = load();
+    return clients(Math.min(load.clients(), LIGHT_CLIENTS))
+        .rate(Math.min(load.rate(), LIGHT_RATE))
         .timeout(LIGHT_TIMEOUT)
-        .tuned(tuning.or(cluster.tuning()));
+        .with(chosen.or(cluster.testSettings()));
   }
 
   public ExperimentBuilder nemesis(NemesisPlan nemesis) {
@@ -146,7 +139,7 @@ public final class ExperimentBuilder {
     return nemesis(
         new NemesisPlan(
             Plan.select(kinds, cluster.electionTimeout()),
-            cluster.recovery(tuning),
+            cluster.recovery(chosen),
             Experiment.Demand.EVERY_FAULT));
   }
 
@@ -154,41 +147,37 @@ public final class ExperimentBuilder {
   ///
   /// @throws InvalidInputException if a value is out of range
   public Experiment build() {
-    String selectedWorkload = workload == null ? cluster.defaultWorkload() : workload;
-    cluster.running().ifPresent(this::checkLimits);
+    Load load = load();
+    cluster.running().ifPresent(file -> checkLimits(load, file));
     return new Experiment(
-        name == null ? selectedWorkload : name,
+        name == null ? load.workload() : name,
         seed == null ? Seed.random().number() : seed,
         cluster,
-        new Load(
-            selectedWorkload,
-            clientsOrDefault(),
-            rateOrDefault(),
-            time,
-            timeout == null
-                ? cluster
-                    .tuning()
-                    .clientTimeout()
-                    .orElse(Duration.ofSeconds(DEFAULT_TIMEOUT_SECONDS))
-                : timeout,
-            routing == null ? defaultRouting() : routing),
+        load,
         nemesis == null ? withDefaultRecovery(Plan.NONE) : nemesis,
         huntContext,
         isShrunk);
   }
 
-  /// Returns the request rate. The default is computed only if it is needed, because that loads the
-  /// system, which a saved run must not do before it is trusted.
-  private double rateOrDefault() {
-    if (rate != null) {
-      return rate;
+  private Load load() {
+    return new Load(isComplete ? settings : settings.or(clusterDefaults()));
+  }
+
+  private TestSettings clusterDefaults() {
+    TestSettings defaults =
+        TestSettings.NONE
+            .with(TestSetting.WORKLOAD, cluster.defaultWorkload())
+            .with(TestSetting.ROUTE, defaultRouting());
+    if (cluster.running().isPresent()) {
+      ClusterFile file = cluster.running().get();
+      defaults =
+          defaults
+              .with(TestSetting.RATE, (double) file.maxRate())
+              .with(TestSetting.CLIENTS, file.maxClients());
+    } else if (cluster.tested().simulatesServers(cluster.deployment())) {
+      defaults = defaults.with(TestSetting.RATE, SIMULATED_SERVER_RATE);
     }
-    boolean simulatesServers = cluster.tested().simulatesServers(cluster.deployment());
-    return cluster
-        .running()
-        .map(ClusterFile::maxRate)
-        .or(() -> cluster.tuning().rate().map(Long::intValue))
-        .orElse(simulatesServers ? SIMULATED_SERVER_RATE : DEFAULT_RATE);
+    return cluster.testSettings().or(defaults);
   }
 
   private Client.Routing defaultRouting() {
@@ -202,25 +191,15 @@ public final class ExperimentBuilder {
   }
 
   private NemesisPlan withDefaultRecovery(Plan plan) {
-    return new NemesisPlan(plan, cluster.recovery(tuning));
+    return new NemesisPlan(plan, cluster.recovery(chosen));
   }
 
-  private int clientsOrDefault() {
-    return clients == null
-        ? cluster
-            .running()
-            .map(ClusterFile::maxClients)
-            .or(cluster.tuning()::clients)
-            .orElse(DEFAULT_CLIENTS)
-        : clients;
-  }
-
-  private void checkLimits(ClusterFile file) {
+  private static void checkLimits(Load load, ClusterFile file) {
     String message = "%s: the cluster file allows at most %d; raise '%s' to allow more";
-    if (rateOrDefault() == 0 || rateOrDefault() > file.maxRate()) {
+    if (load.rate() == 0 || load.rate() > file.maxRate()) {
       throw new InvalidInputException(message.formatted("--rate", file.maxRate(), "max-rate"));
     }
-    if (clientsOrDefault() > file.maxClients()) {
+    if (load.clients() > file.maxClients()) {
       throw new InvalidInputException(
           message.formatted("--clients", file.maxClients(), "max-clients"));
     }

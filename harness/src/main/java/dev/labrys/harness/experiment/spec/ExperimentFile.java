@@ -3,27 +3,21 @@ package dev.labrys.harness.experiment.spec;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.labrys.checker.run.RunCheck;
-import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.cluster.process.RemoteHost;
-import dev.labrys.harness.report.RunReport;
+import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.nemesis.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import tools.jackson.databind.JsonNode;
 
 /// The contents of `experiment.json`. Reading it does not require the system under test.
 ///
@@ -34,12 +28,12 @@ public record ExperimentFile(
     String name,
     long seed,
     Cluster cluster,
-    Load load,
+    TestSettings load,
     Nemesis nemesis,
     boolean shrunk,
     boolean failFast,
     Versions versions) {
-  private static final int VERSION = 7;
+  private static final int VERSION = 8;
 
   /// The cluster of the run.
   ///
@@ -114,35 +108,6 @@ public record ExperimentFile(
     }
   }
 
-  /// The stored form of [Experiment.Load].
-  public record Load(
-      String workload,
-      int clients,
-      double rate,
-      long timeNanos,
-      long timeoutNanos,
-      Client.Routing routing) {
-    static Load of(Experiment.Load load) {
-      return new Load(
-          load.workload(),
-          load.clients(),
-          load.rate(),
-          load.time().toNanos(),
-          load.timeout().toNanos(),
-          load.routing());
-    }
-
-    Experiment.Load plan() {
-      return new Experiment.Load(
-          workload,
-          clients,
-          rate,
-          Duration.ofNanos(timeNanos),
-          Duration.ofNanos(timeoutNanos),
-          routing);
-    }
-  }
-
   /// The stored form of [Experiment.NemesisPlan].
   ///
   /// @param faults the text of the plan
@@ -199,7 +164,7 @@ public record ExperimentFile(
         experiment.name(),
         experiment.seed(),
         Cluster.of(experiment.cluster()),
-        Load.of(experiment.load()),
+        experiment.load().settings(),
         Nemesis.of(experiment.nemesis()),
         experiment.isShrunk(),
         failFast,
@@ -270,43 +235,12 @@ public record ExperimentFile(
       return Experiment.builder(plan.get())
           .name(name)
           .seed(seed)
-          .load(load.plan())
+          .load(new Experiment.Load(load))
           .nemesis(nemesis.plan())
           .shrunk(shrunk)
           .build();
     } catch (IllegalArgumentException e) {
       throw new MalformedRunException(file + ": invalid experiment: " + e.getMessage(), e);
     }
-  }
-
-  /// Returns all fields and the versions for a report, with keys such as `load.rate`.
-  public RunReport.Setup setup(RunCheck check) {
-    List<RunReport.Setting> configuration = flatten("", JsonFiles.tree(this));
-    configuration.removeIf(setting -> setting.key().startsWith("versions."));
-    List<RunReport.Setting> known = flatten("", JsonFiles.tree(versions));
-    known.remove(new RunReport.Setting("system", ""));
-    return new RunReport.Setup(
-        configuration, known, check.remarks(), check.invariants().size(), check.coverage());
-  }
-
-  private static List<RunReport.Setting> flatten(String prefix, JsonNode object) {
-    List<RunReport.Setting> settings = new ArrayList<>();
-    for (Map.Entry<String, JsonNode> field : object.properties()) {
-      String key = prefix + field.getKey();
-      JsonNode value = field.getValue();
-      if (value.isObject()) {
-        settings.addAll(flatten(key + ".", value));
-      } else {
-        String text =
-            value.isArray()
-                ? value
-                    .valueStream()
-                    .map(item -> item.isValueNode() ? item.asString() : item.toString())
-                    .collect(Collectors.joining(" "))
-                : value.asString();
-        settings.add(new RunReport.Setting(key, text));
-      }
-    }
-    return settings;
   }
 }

@@ -11,6 +11,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -88,7 +89,7 @@ public final class JsonFiles {
   }
 
   /// Converts `value` to a JSON tree.
-  static JsonNode tree(Record value) {
+  public static JsonNode tree(Record value) {
     return MAPPER.valueToTree(value);
   }
 
@@ -97,7 +98,18 @@ public final class JsonFiles {
   /// @throws MalformedRunException if the file is malformed, or its version differs from `version`
   public static <T extends Record> T read(
       Path file, String versionField, int version, Class<T> type) throws IOException {
-    JsonNode found = read(file, ObjectNode.class).path(versionField);
+    return read(file, versionField, version, type, Map.of());
+  }
+
+  /// Reads a versioned record, some of whose objects may have gained or lost fields since it was
+  /// written.
+  ///
+  /// @param defaults for the name of each field that holds such an object, the values of its fields
+  public static <T extends Record> T read(
+      Path file, String versionField, int version, Class<T> type, Map<String, Record> defaults)
+      throws IOException {
+    ObjectNode stored = read(file, ObjectNode.class);
+    JsonNode found = stored.path(versionField);
     if (!found.isInt()) {
       throw new MalformedRunException(
           "%s: field %s is missing or has the wrong type".formatted(file, versionField));
@@ -107,7 +119,24 @@ public final class JsonFiles {
           "%s was written by another version of Labrys: it has format %d, not %d; see docs/reference/compatibility.md"
               .formatted(file, found.intValue(), version));
     }
-    return read(file, type);
+    ObjectNode current = stored.deepCopy();
+    defaults.forEach((name, values) ->
+        current.findValues(name).forEach(object -> conform(object, tree(values))));
+    // Errors in an unchanged file have their line numbers.
+    return current.equals(stored) ? read(file, type) : parse(file, current.toString(), type);
+  }
+
+  /// Gives an object, and those within it, exactly the fields of `defaults`.
+  private static void conform(JsonNode node, JsonNode defaults) {
+    if (node instanceof ObjectNode object && !defaults.isEmpty() && defaults.isObject()) {
+      object.retain(defaults.propertyNames());
+      defaults
+          .properties()
+          .forEach(field -> {
+            object.putIfAbsent(field.getKey(), field.getValue());
+            conform(object.get(field.getKey()), field.getValue());
+          });
+    }
   }
 
   /// Reads a record from `file`.

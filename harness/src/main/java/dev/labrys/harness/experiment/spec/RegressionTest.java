@@ -5,6 +5,7 @@ import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.YamlReader;
+import dev.labrys.harness.systemfile.TestSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public record RegressionTest(
     List<Plan> plans) {
   public static final int MAX_SEEDS = 100_000;
 
-  private static final int VERSION = 3;
+  private static final int VERSION = 4;
 
   /// A simulated run, with a seed that showed the finding.
   public record Plan(
@@ -48,7 +49,7 @@ public record RegressionTest(
       long seed,
       int nodes,
       List<String> settings,
-      ExperimentFile.Load load,
+      TestSettings load,
       ExperimentFile.Nemesis nemesis) {}
 
   public RegressionTest {
@@ -83,7 +84,7 @@ public record RegressionTest(
               run.seed(),
               run.cluster().nodes(),
               settings.assignments(),
-              ExperimentFile.Load.of(run.load()),
+              run.load().settings(),
               ExperimentFile.Nemesis.of(run.nemesis())));
     }
     return new RegressionTest(
@@ -152,7 +153,7 @@ public record RegressionTest(
                   .name(plan.name())
                   .shrunk(plan.shrunk())
                   .seed(plan.seed())
-                  .load(plan.load().plan())
+                  .load(new Experiment.Load(plan.load()))
                   .nemesis(plan.nemesis().plan())
                   .huntContext(context)
                   .build())

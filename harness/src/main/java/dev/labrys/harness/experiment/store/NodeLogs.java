@@ -8,9 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.SequencedCollection;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.core.JacksonException;
@@ -24,7 +27,9 @@ import tools.jackson.core.json.JsonFactory;
 /// labrys-raft nodes write JSON lines with monotonic timestamps. Any other line inherits the
 /// timestamp of the previous line.
 public final class NodeLogs {
-  private static final int MAX_LINES = 100_000;
+  /// Of a longer log, this many lines are kept from each end.
+  private static final int MAX_LINES_PER_END = 50_000;
+
   private static final int MAX_LINE_LENGTH = 2_000;
   private static final JsonFactory JSON = new JsonFactory();
   private static final Pattern LEVEL =
@@ -44,22 +49,45 @@ public final class NodeLogs {
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       return lines;
     }
+    Deque<RunReport.LogLine> tail = new ArrayDeque<>();
+    long omitted = 0;
     // A node may write arbitrary bytes.
     try (BufferedReader reader =
         new BufferedReader(
             new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
       long lastTimestamp = 0;
       StringBuilder line = new StringBuilder();
-      while (lines.size() < MAX_LINES && next(reader, line)) {
+      while (next(reader, line)) {
         RunReport.LogLine read = parse(line.toString(), originNanos, lastTimestamp);
         lastTimestamp = read.timeNanos();
-        lines.add(read);
+        if (lines.size() < MAX_LINES_PER_END) {
+          lines.add(read);
+        } else {
+          tail.add(read);
+          if (tail.size() > MAX_LINES_PER_END) {
+            tail.removeFirst();
+            omitted++;
+          }
+        }
       }
     } catch (IOException e) {
-      long nanos = lines.isEmpty() ? 0 : lines.getLast().timeNanos();
-      lines.add(parsePlainText("Labrys could not read this log: " + e, nanos));
+      tail.add(
+          remark("Labrys could not read all of this log: " + e, tail.isEmpty() ? lines : tail));
     }
+    if (omitted > 0) {
+      lines.add(
+          remark(
+              "%,d lines are omitted here; see %s".formatted(omitted, file.getFileName()), lines));
+    }
+    lines.addAll(tail);
     return lines;
+  }
+
+  /// Returns a line that follows `earlier`. It has the highest level, so that pages never omit it.
+  private static RunReport.LogLine remark(
+      String text, SequencedCollection<RunReport.LogLine> earlier) {
+    return new RunReport.LogLine(
+        earlier.isEmpty() ? 0 : earlier.getLast().timeNanos(), RunReport.Level.ERROR, text);
   }
 
   /// Reads the next line, truncating it if it is too long.

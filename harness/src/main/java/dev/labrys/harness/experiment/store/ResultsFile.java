@@ -1,6 +1,5 @@
 package dev.labrys.harness.experiment.store;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.result.CheckResult;
@@ -29,9 +28,6 @@ public record ResultsFile(
     List<String> remarks,
     String replay,
     long longestOutageNanos) {
-  /// The part of the file that decides which runs are deleted first.
-  @JsonIgnoreProperties(ignoreUnknown = true)
-  record Header(Status verdict) {}
 
   /// The result of one check.
   ///

@@ -1,5 +1,6 @@
 package dev.labrys.harness.experiment.store;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.labrys.checker.Status;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.harness.experiment.spec.AtomicFile;
@@ -88,9 +89,13 @@ public final class RunStore {
     return (Files.exists(run.experiment()) ? run.experiment() : run.path()).toFile().lastModified();
   }
 
+  /// The part of a run's results that decides which runs are deleted first.
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  record SavedVerdict(Status verdict) {}
+
   private static boolean isInvalid(RunFolder run) {
     try {
-      return JsonFiles.read(run.results(), ResultsFile.Header.class).verdict() == Status.INVALID;
+      return JsonFiles.read(run.results(), SavedVerdict.class).verdict() == Status.INVALID;
     } catch (IOException e) {
       // The run has no verdict, because it is in progress or was killed.
       return false;

@@ -8,9 +8,11 @@ import dev.labrys.checker.model.Call;
 import dev.labrys.checker.model.Model;
 import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.Action;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeFault;
 import dev.labrys.harness.api.RaftTest;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
+import dev.labrys.harness.systemfile.TestSetting;
 import dev.labrys.history.Value;
 import dev.labrys.sdk.node.Node;
 import dev.labrys.workload.Emulation;
@@ -136,6 +138,23 @@ final class OwnTestExampleTest {
   }
 
   @Test
+  void laterChoiceReplacesAnEarlierOneAndTheStoryIsToldOnce() {
+    RaftTest.Result result =
+        simulated()
+            .nodes(5)
+            .set("mutant", "no-fsync")
+            .set("mutant", "applies-twice")
+            .runs(20)
+            .failFast()
+            .hunt();
+
+    assertThatThrownBy(result::assertValid)
+        .message()
+        .doesNotContain("labrys: ")
+        .containsOnlyOnce("  1  ");
+  }
+
+  @Test
   void errorIsNoVerdict() {
     assertThatThrownBy(() -> simulated().set("nonsense", 1).run())
         .isInstanceOf(IllegalStateException.class)
@@ -150,13 +169,7 @@ final class OwnTestExampleTest {
     "monotonic, reads-locally, non-monotonic value"
   })
   void workloadPassesAndItsControlFails(String workload, String mutant, String violation) {
-    RaftTest test =
-        RaftTest.of("labrys-raft")
-            .savingTo(folder)
-            .seed(1)
-            .workload(workload)
-            .option("--runs", 40)
-            .option("--no-shrink", true);
+    RaftTest test = RaftTest.of("labrys-raft").savingTo(folder).seed(1).workload(workload).runs(40);
 
     test.hunt().assertValid();
 
@@ -173,7 +186,7 @@ final class OwnTestExampleTest {
             .savingTo(folder)
             .nodes(3)
             .workload("monotonic")
-            .option("--rate", 50)
+            .with(TestSetting.RATE, 50.0)
             .faults("kill:target=leader")
             .fault(new Tracing(log.toString()))
             .time(Duration.ofSeconds(20))
@@ -187,9 +200,9 @@ final class OwnTestExampleTest {
   private RaftTest simulated() {
     return RaftTest.of("labrys-raft")
         .savingTo(folder)
-        .deploy("simulation")
+        .deploy(Deployment.SIMULATION)
         .nodes(3)
         .seed(1)
-        .option("--rate", 100);
+        .with(TestSetting.RATE, 100.0);
   }
 }

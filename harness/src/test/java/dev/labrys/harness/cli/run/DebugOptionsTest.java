@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.experiment.RunReporter;
+import dev.labrys.harness.experiment.RunResult;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.Story;
 import java.io.ByteArrayOutputStream;
@@ -23,7 +24,8 @@ final class DebugOptionsTest {
   void stopsAtTheSenderOfAMessage() throws Exception {
     RunFolder run =
         new RunFolder(Path.of(RunReporter.class.getResource("story/commits-old-terms").toURI()));
-    List<Story.Step> steps = RunReporter.read(run).stories().getFirst().withoutContext().steps();
+    List<Story.Step> steps =
+        RunReporter.explain(run, RunResult.of(run)).stories().getFirst().withoutContext().steps();
     int receipt =
         numberOf(
             steps, step -> step.origin().filter(from -> from.node() != step.node()).isPresent());

@@ -88,7 +88,7 @@ final class KeepCommandTest {
     ObjectNode test =
         (ObjectNode) new ObjectMapper().readTree(folder.resolve(first("testdata/labrys")).toFile());
     ObjectNode tooShort = (ObjectNode) test.withArray("plans").get(0).deepCopy();
-    tooShort.withObject("load").put("time-nanos", 100_000_000).put("rate", 0.01);
+    tooShort.withObject("load").put("time", "100ms").put("rate", "0.01");
     test.withArray("plans").addAll(Collections.nCopies(7, tooShort));
     Files.writeString(folder.resolve("short.json"), test.toString());
 
@@ -100,7 +100,7 @@ final class KeepCommandTest {
 
   @Test
   void rejectsOtherFormatsAndUntrustedSystems() throws IOException {
-    assertThat(replayEdited("\"labrys-test\" : 3", "$01").err())
+    assertThat(replayEdited("\"labrys-test\" : 4", "$01").err())
         .contains("it has format 31, not 3");
     assertThat(replayEdited("labrys-raft", "evil.yaml").err()).contains("add --trust");
   }

@@ -26,15 +26,15 @@ final class JoinedProjectTest {
   private static final String TEST =
       """
       {
-        "labrys-test": 3, "cause": null, "invariant": null,
+        "labrys-test": 4, "cause": null, "invariant": null,
         "finding": "{finding: stale-read}", "description": "a stale read",
         "system": "../../labrys.yaml", "label": "labrys", "known": [],
         "seeds": 1, "measured": {"failed": 1, "runs": 1},
         "plans": [{
           "name": "isolate", "shrunk": false, "seed": 1, "nodes": 3, "settings": [],
           "load": {
-            "workload": "register", "clients": 3, "rate": 100, "routing": "own-node",
-            "time-nanos": 4000000000, "timeout-nanos": 400000000
+            "workload": "register", "clients": "3", "rate": "100", "route": "own-node",
+            "time": "4s", "client-timeout": "400ms"
           },
           "nemesis": {
             "recovery-nanos": 2400000000,

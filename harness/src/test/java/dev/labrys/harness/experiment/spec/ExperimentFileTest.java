@@ -117,7 +117,7 @@ final class ExperimentFileTest {
           "nodes" : 3    | "nodes" : "3"  | field cluster.nodes is missing or has the wrong type
           "nodes" : 3    | "nodes" : null | field cluster.nodes is missing or has the wrong type
           "no-op=false"  | null   | field cluster.settings.1 is missing
-          "labrys-experiment" : 7 | "labrys-experiment" : 9, "new" : 1 | another version of Labrys
+          "labrys-experiment" : 8 | "labrys-experiment" : 9, "new" : 1 | another version of Labrys
           "mixed"        | NaN    | experiment.json:17:
           "rate" : 0.5   | "rate" : -1.0 | the rate must be between 0 and 1000000, not -1.0
           """)

@@ -15,8 +15,8 @@ import dev.labrys.cluster.machine.MachineConditions;
 import dev.labrys.cluster.process.ProcessLeftovers;
 import dev.labrys.harness.experiment.Drivers;
 import dev.labrys.harness.experiment.Processes;
+import dev.labrys.harness.experiment.Reports;
 import dev.labrys.harness.experiment.Run;
-import dev.labrys.harness.experiment.RunReporter;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.store.RunFolder;
 import dev.labrys.harness.report.RunReport;
@@ -96,7 +96,7 @@ final class ProcessRunTest {
             .build();
     RunFolder made = make(experiment);
 
-    RunReport report = Run.of(experiment, made, new Drivers()).perform();
+    RunReport report = Reports.perform(Run.of(experiment, made, new Drivers()));
 
     assertThat(report.conclusion().status()).as("%s", report.conclusion()).isEqualTo(Status.VALID);
     assertThat(report.faults()).hasSize(3);
@@ -128,7 +128,7 @@ final class ProcessRunTest {
 
     RunReport report;
     try {
-      report = Run.of(experiment, made, new Drivers()).perform();
+      report = Reports.perform(Run.of(experiment, made, new Drivers()));
     } finally {
       killer.interrupt();
     }
@@ -194,7 +194,7 @@ final class ProcessRunTest {
             new Experiment.NemesisPlan(Plan.parse(schedule), Duration.ofSeconds(20)));
     RunFolder made = make(experiment);
 
-    RunReport report = Run.of(experiment, made, new Drivers()).perform();
+    RunReport report = Reports.perform(Run.of(experiment, made, new Drivers()));
 
     assertThat(report.conclusion().status())
         .as("%s", report.conclusion())
@@ -210,7 +210,7 @@ final class ProcessRunTest {
         Samples.recoveringLate(Deployment.PROCESSES, 1, "election-min=3s", "election-max=4s");
     RunFolder made = make(experiment);
 
-    RunReport report = Run.of(experiment, made, new Drivers()).perform();
+    RunReport report = Reports.perform(Run.of(experiment, made, new Drivers()));
 
     assertThat(report.checkResults())
         .filteredOn(each -> each.checker().equals("liveness"))
@@ -229,7 +229,7 @@ final class ProcessRunTest {
       Experiment experiment = experiment("register", Duration.ofSeconds(15), links);
       RunFolder made = make(experiment);
 
-      RunReport report = Run.of(experiment, made, new Drivers()).perform();
+      RunReport report = Reports.perform(Run.of(experiment, made, new Drivers()));
 
       requireHealed(report);
       assertThat(made.readExperiment().cluster().links().text()).isEqualTo(server.url().toString());
@@ -256,7 +256,7 @@ final class ProcessRunTest {
                 defaults.nemesis().recovery()));
     RunFolder made = make(experiment);
 
-    RunReport report = Run.of(experiment, made, new Drivers()).perform();
+    RunReport report = Reports.perform(Run.of(experiment, made, new Drivers()));
 
     requireHealed(report);
     assertThat(report.faults())
@@ -273,7 +273,8 @@ final class ProcessRunTest {
     Experiment experiment = experiment("register", Duration.ofMinutes(4), "reads=local");
     RunFolder made = make(experiment);
 
-    RunReport report = Run.of(experiment, made, new Drivers()).endingAtViolation(true).perform();
+    RunReport report =
+        Reports.perform(Run.of(experiment, made, new Drivers()).endingAtViolation(true));
 
     assertThat(report.conclusion().status()).isEqualTo(Status.INVALID);
     assertThat(report.run().durationNanos()).isLessThan(TimeUnit.MINUTES.toNanos(4));
@@ -312,7 +313,7 @@ final class ProcessRunTest {
       runner.destroyForcibly().waitFor();
     }
 
-    RunReport report = RunReporter.check(made);
+    RunReport report = Reports.of(made);
 
     assertThat(report.conclusion().status())
         .as("%s", report.conclusion())

@@ -2,6 +2,7 @@ package dev.labrys.harness.experiment.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.harness.experiment.Reports;
 import dev.labrys.harness.experiment.Run;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.spec.RegressionTest;
@@ -68,8 +69,8 @@ final class KeptStoriesTest {
     Path golden = file.resolveSibling("story.txt");
 
     List<Story> stories =
-        Run.of(test.experiments(file).getFirst(), new RunFolder(folder), Samples.DRIVERS)
-            .perform()
+        Reports.perform(
+                Run.of(test.experiments(file).getFirst(), new RunFolder(folder), Samples.DRIVERS))
             .stories();
 
     Story story =

@@ -7,8 +7,8 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.harness.experiment.Reports;
 import dev.labrys.harness.experiment.Run;
-import dev.labrys.harness.experiment.RunReporter;
 import dev.labrys.harness.experiment.Samples;
 import dev.labrys.harness.experiment.spec.ClusterPlan;
 import dev.labrys.harness.experiment.spec.Experiment;
@@ -43,7 +43,7 @@ final class StoriesTest {
         Files.copy(file, folder.resolve(file.getFileName()));
       }
     }
-    return RunReporter.check(new RunFolder(folder)).stories().getFirst();
+    return Reports.of(new RunFolder(folder)).stories().getFirst();
   }
 
   private static List<Story.Step> steps(Story story) {
@@ -147,7 +147,7 @@ final class StoriesTest {
     Files.writeString(
         files.history(),
         Files.readString(files.history()).replaceFirst("\"nodeEvents\":\\d+", "\"nodeEvents\":0"));
-    return RunReporter.check(new RunFolder(folder)).stories().getFirst();
+    return Reports.of(new RunFolder(folder)).stories().getFirst();
   }
 
   @Test

@@ -17,6 +17,7 @@ import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.history.record.Tolerance;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 
 /// The fields of a system file. The parser takes their names and defaults from this table, and
 /// `docs/reference/system-file.md` and `docs/system.schema.json` are generated from it, in this
-/// order.
+/// order. A file may also have the shared [TestSetting]s.
 public enum Field {
   NAME("name", STRING.required(), "The name in messages and reports."),
   EXTENDS(
@@ -51,13 +52,7 @@ public enum Field {
       DURATION.required(),
       "The maximum election timeout, including its random part: `300ms`, or with a setting,"
           + " `\"{timeout}ms\"` or `2 * {timeout}ms`. Hunts scale their faults by it."),
-  RECOVERY(
-      "recovery",
-      DURATION,
-      "The [bound](liveness.md#the-bound) within which a healthy majority must make progress."),
-  CLIENT_TIMEOUT("client-timeout", DURATION, "How long clients wait for a reply."),
-  RATE("rate", STRING, "The operations per second of all clients together."),
-  CLIENTS("clients", STRING, "The number of concurrent clients."),
+
   SETTINGS(
       "settings",
       MAP,
@@ -512,7 +507,7 @@ public enum Field {
 
   /// Returns the top-level fields of a file, with their defaults.
   static YamlFields readFile(Yaml yaml) {
-    return read(yaml, withPrefix(""), List.of());
+    return read(yaml, withPrefix(""), TestSettings.FIELDS);
   }
 
   /// Returns the fields that are nested in a value of this field, with their defaults.
@@ -522,12 +517,12 @@ public enum Field {
 
   /// Like [#readNested(Yaml)], but also accepts `further` fields, without their defaults.
   YamlFields readNested(Yaml yaml, List<Field> further) {
-    return read(yaml, nested(), further);
+    return read(yaml, nested(), further.stream().map(Field::key).toList());
   }
 
-  private static YamlFields read(Yaml yaml, List<Field> table, List<Field> further) {
+  private static YamlFields read(Yaml yaml, List<Field> table, Collection<String> further) {
     Set<String> keys =
-        Stream.concat(table.stream(), further.stream()).map(Field::key).collect(Collectors.toSet());
+        Stream.concat(table.stream().map(Field::key), further.stream()).collect(Collectors.toSet());
     YamlFields given = YamlFields.of(yaml, keys);
     Map<String, Yaml> values = new LinkedHashMap<>(given.fields());
     for (Field field : table) {

@@ -5,7 +5,6 @@ import dev.labrys.cluster.LogPatterns;
 import dev.labrys.cluster.NodeFiles;
 import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
@@ -60,7 +59,7 @@ final class SystemFile {
         settings,
         ElectionTimeout.parse(fields.required(Field.ELECTION_TIMEOUT.key()), settings),
         fields.optional(Field.LEVEL.key(), yaml -> level(yaml, settings)),
-        Tuning.parse(fields),
+        TestSettings.parse(fields),
         fields
             .optional(Field.WORKLOAD.key(), YamlFields::text)
             .orElseGet(() -> defaultWorkload(recipe.operations())),

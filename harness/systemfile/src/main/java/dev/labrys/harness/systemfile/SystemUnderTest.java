@@ -12,7 +12,6 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.config.Tuning;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.credentials.Credentials;
@@ -50,7 +49,7 @@ public record SystemUnderTest(
     DeclaredSettings settings,
     ElectionTimeout timeout,
     Optional<Template> promise,
-    Tuning tuning,
+    TestSettings testSettings,
     String defaultWorkload,
     String defaultFaults,
     boolean prefersSimulation,

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -78,6 +79,14 @@ final class SystemSchemaTest {
 
   private static Map<String, Object> schema() {
     Map<String, Object> schema = new HashMap<>(object(Field.withPrefix("")));
+    Map<Object, Object> properties =
+        new HashMap<>((Map<?, ?>) Objects.requireNonNull(schema.get("properties")));
+    for (TestSetting<?> setting : TestSetting.SHARED) {
+      properties.put(
+          setting.name(),
+          Map.of("type", List.of("string", "number"), "description", setting.description()));
+    }
+    schema.put("properties", properties);
     schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
     schema.put("title", "Labrys system file");
     schema.put("if", Map.of("required", List.of(Field.EXTENDS.key())));

@@ -1,34 +1,21 @@
 package dev.labrys.harness.cli.run;
 
-import dev.labrys.checker.result.CheckResult;
-import dev.labrys.cluster.Deployment;
-import dev.labrys.harness.campaign.Deadline;
-import dev.labrys.harness.campaign.PlannedRun;
+import dev.labrys.harness.api.HuntBudget;
 import dev.labrys.harness.campaign.Shard;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.CountArgument;
 import dev.labrys.harness.cli.terminal.DurationArgument;
 import dev.labrys.harness.cli.terminal.ShardArgument;
 import dev.labrys.harness.experiment.spec.RunBudget;
-import dev.labrys.harness.hunt.Hunt;
-import dev.labrys.harness.report.Seconds;
-import dev.labrys.harness.scenario.Swarm;
 import dev.labrys.history.Seed;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The options that say which runs of a hunt are performed, and for how long.
-final class HuntBudget {
+final class BudgetOptions {
 
-  /// Shrinking takes at most one of this many parts of a hunt on servers.
-  private static final int PARTS = 5;
-
-  private static final long MAX_SHRINKING_RUNS = 1_000;
   private static final long MAX_RUN_NUMBER = 1_000_000_000;
 
   @Option(
@@ -81,9 +68,7 @@ final class HuntBudget {
               + " --seed of that hunt.")
   private @Nullable Long only;
 
-  private final long randomSeed = Seed.random().number();
-
-  void validate() {
+  HuntBudget budget() {
     if (seed == null && (shard != null || only != null)) {
       throw CommandFailure.usage("--shard and --only select runs of one hunt: specify its --seed");
     }
@@ -96,62 +81,11 @@ final class HuntBudget {
       throw CommandFailure.usage(
           "--runs is the total of all shards, and must be at least " + shard.count());
     }
-  }
-
-  long seed() {
-    return seed == null ? randomSeed : seed;
-  }
-
-  Optional<Long> runs() {
-    return only == null ? Optional.ofNullable(runs) : Optional.of(1L);
-  }
-
-  Optional<Shard> shard() {
-    return Optional.ofNullable(shard);
-  }
-
-  Stream<PlannedRun> select(Swarm swarm) {
-    Shard part = shard().orElse(Shard.WHOLE);
-    return PlannedRun.drawnFrom(swarm, new Seed(seed()))
-        .skip(only == null ? 0 : only - 1)
-        .limit(runs().orElse(Long.MAX_VALUE))
-        .filter(run -> part.contains(run.id().number()));
-  }
-
-  /// Starts the clock. The deadline leaves time to stop the last runs.
-  Deadline start(Deployment deployment) {
-    Duration cleanup = RunBudget.of(deployment).cleanupTime();
-    return time(deployment)
-        .map(all ->
-            Deadline.none().within(all.minus(Collections.min(List.of(all.dividedBy(10), cleanup)))))
-        .orElseGet(Deadline::none);
-  }
-
-  /// Returns the budget for shrinking, which is the same in every shard.
-  ///
-  /// @param isLibrary whether runs are so fast that shrinking can be allowed to finish
-  Hunt.Shrinking shrinking(Deployment deployment, boolean isLibrary) {
-    if (isLibrary) {
-      return new Hunt.Shrinking(
-          time(deployment).map(all -> all.dividedBy(2)),
-          time(deployment).isPresent() ? Long.MAX_VALUE : MAX_SHRINKING_RUNS);
-    }
-    return new Hunt.Shrinking(
-        time(deployment).map(all -> all.dividedBy(PARTS)),
-        runs().map(count -> Math.min(count / 2, MAX_SHRINKING_RUNS)).orElse(Long.MAX_VALUE));
-  }
-
-  private Optional<Duration> time(Deployment deployment) {
-    return limit == null && runs().isEmpty()
-        ? Optional.of(RunBudget.of(deployment).huntTime())
-        : Optional.ofNullable(limit);
-  }
-
-  String describe(Deployment deployment) {
-    String length =
-        time(deployment)
-            .map(all -> Seconds.format(all.toNanos(), 1))
-            .orElseGet(() -> CheckResult.count(runs().orElseThrow(), "run"));
-    return "%s, seed %d%s".formatted(length, seed(), shard == null ? "" : ", shard " + shard);
+    return new HuntBudget(
+        Optional.ofNullable(limit),
+        only == null ? Optional.ofNullable(runs) : Optional.of(1L),
+        only == null ? 1 : only,
+        seed == null ? Seed.random().number() : seed,
+        Optional.ofNullable(shard));
   }
 }

@@ -1,4 +1,4 @@
-package dev.labrys.harness.cli.output;
+package dev.labrys.harness.experiment;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
