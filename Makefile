@@ -33,7 +33,7 @@ lint: analyze lint-scripts ## Run all static checks, including formatting and la
 
 lint-scripts: ## Check the scripts, the workflows, and the formatting of Go and Rust
 	failed=0; \
-	shellcheck --external-sources .ci/* harness/release/*.sh $$(git ls-files 'target-cluster/src/main/*.sh') || failed=1; \
+	shellcheck --external-sources .ci/* tools/release/*.sh $$(git ls-files 'target-cluster/src/main/*.sh') || failed=1; \
 	actionlint || failed=1; \
 	! git ls-files '*.go' | xargs gofmt -l 2>&1 | grep . || failed=1; \
 	for crate in sdk/rust systems/{raft-rs,openraft}; do (cd $$crate && cargo fmt --check) || failed=1; done; \
@@ -65,7 +65,7 @@ stories: ## Rewrite their stories, or only those of BUG=SYSTEM[/NAME]
 ##@ Measurements
 
 bench: ## Run a benchmark, such as ARGS=mutants or ARGS=bugs
-	$(MVN) -q -pl harness -am -Pbench verify -DskipTests '-Dbench=$(or $(ARGS),--help)'
+	$(MVN) -q -pl tools/bench -am -Pbench verify -DskipTests '-Dbench=$(or $(ARGS),--help)'
 
 mutation: ## Run mutation tests on histories and checker
 	$(MVN) -Pmutation -pl checker -am verify

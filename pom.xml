@@ -7,7 +7,7 @@
   <packaging>pom</packaging>
   <name>Labrys</name>
   <description>A correctness tester for Raft and other replicated systems.</description>
-  <!-- A placeholder until the project is public. After you change it or the version, run harness/release/sync.py. -->
+  <!-- A placeholder until the project is public. After you change it or the version, run tools/release/sync.py. -->
   <url>https://labrys.invalid/labrys/labrys</url>
   <licenses>
     <license>
@@ -26,7 +26,7 @@
   </scm>
   <modules>
     <!-- Depends on no module, and so uses the processors that the first ones leave idle. -->
-    <module>harness/toolchains</module>
+    <module>tools/toolchains</module>
     <module>sdk/java</module>
     <module>histories</module>
     <module>checker</module>
@@ -38,10 +38,16 @@
     <module>harness/systemfile</module>
     <module>nemesis</module>
     <module>harness/report</module>
-    <module>harness</module>
+    <module>harness/engine</module>
+    <module>harness/explain</module>
+    <module>harness/search</module>
+    <module>harness/suite</module>
+    <module>harness/api</module>
+    <module>harness/cli</module>
     <module>harness/junit</module>
+    <module>tools/bench</module>
     <!-- Must be last, so that all classes that it checks are compiled. -->
-    <module>harness/tidy</module>
+    <module>tools/tidy</module>
   </modules>
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -161,7 +167,50 @@
       </dependency>
       <dependency>
         <groupId>dev.labrys</groupId>
-        <artifactId>labrys-harness</artifactId>
+        <artifactId>labrys-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-engine</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-explain</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-explain</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-search</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-search</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-suite</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -429,7 +478,7 @@
           <artifactId>jreleaser-maven-plugin</artifactId>
           <version>1.26.0</version>
           <configuration>
-            <configFile>harness/release/jreleaser.yml</configFile>
+            <configFile>tools/release/jreleaser.yml</configFile>
           </configuration>
         </plugin>
         <plugin>
@@ -618,7 +667,7 @@
       <!-- Builds the release archive, which needs no installed Java. -->
       <id>release</id>
       <modules>
-        <module>harness/release</module>
+        <module>tools/release</module>
       </modules>
     </profile>
     <profile>

@@ -45,19 +45,19 @@ jobs:
         env:
           CC: gcc-14 # the first with C23
         run: |
-          mvn -B -ntp -Dmaven.test.skip -Prelease -pl harness/release -am package
-          echo "version=$(harness/release/sync.py --print version)" >>"$GITHUB_OUTPUT"
-          echo "sha256=$(shasum -a 256 harness/release/target/labrys-*.tar.gz | cut -d ' ' -f 1)" >>"$GITHUB_OUTPUT"
+          mvn -B -ntp -Dmaven.test.skip -Prelease -pl tools/release -am package
+          echo "version=$(tools/release/sync.py --print version)" >>"$GITHUB_OUTPUT"
+          echo "sha256=$(shasum -a 256 tools/release/target/labrys-*.tar.gz | cut -d ' ' -f 1)" >>"$GITHUB_OUTPUT"
       - uses: ./
         with:
           version: ${{ steps.build.outputs.version }}
           sha256: ${{ steps.build.outputs.sha256 }}
-          base-url: file://${{ github.workspace }}/harness/release/target
+          base-url: file://${{ github.workspace }}/tools/release/target
       - run: labrys hunt --seed 1 --runs 100
       - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.platform }}
-          path: harness/release/target/labrys-*-${{ matrix.platform }}.*
+          path: tools/release/target/labrys-*-${{ matrix.platform }}.*
           if-no-files-found: error
 
   packages:
@@ -69,16 +69,16 @@ jobs:
         with:
           go-version: '1.27'
           cache: false
-      - run: harness/release/sync.py --check
+      - run: tools/release/sync.py --check
       - name: Check that the POM matches the repository and the tag
         if: github.event_name == 'push'
         run: |
-          diff <(harness/release/sync.py --print address) - <<<"$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
-          diff <(harness/release/sync.py --print version) - <<<"${GITHUB_REF_NAME#v}"
+          diff <(tools/release/sync.py --print address) - <<<"$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
+          diff <(tools/release/sync.py --print version) - <<<"${GITHUB_REF_NAME#v}"
       - name: Build the packages and their sample projects
         run: |
           for language in go rust python java; do
-            harness/release/package.sh "$language" target/dist
+            tools/release/package.sh "$language" target/dist
           done
       - uses: actions/upload-artifact@v7
         with:

@@ -8,7 +8,7 @@ kubectl() { ./cluster.sh kubectl --namespace nightly "$@"; }
 root=$(mktemp -d)
 trap 'rm -rf "$root"; kubectl delete --ignore-not-found namespace/nightly persistentvolume/labrys{,-hunt}' EXIT
 mkdir "$root/opt" "$root/bin"
-tar --extract --file ../../harness/release/target/labrys-*-linux-*.tar.gz --directory "$root/opt"
+tar --extract --file ../../tools/release/target/labrys-*-linux-*.tar.gz --directory "$root/opt"
 ln -s "/opt/$(ls "$root/opt")/bin/labrys" "$root/bin/labrys"
 find "$root/opt" -name '*.so' -exec ldd {} + | grep -o ' /lib[^ ]*' | sort -u |
   xargs cp --parents --dereference --target-directory "$root"

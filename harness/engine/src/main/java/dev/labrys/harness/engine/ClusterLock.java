@@ -1,0 +1,106 @@
+package dev.labrys.harness.engine;
+
+import dev.labrys.cluster.Action;
+import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.RunTag;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+
+/// A lock, stored in a key of a running cluster, that prevents concurrent runs on that cluster.
+record ClusterLock(Client client, Value owner) implements Closeable {
+  private static final String MODEL = "cas-register";
+  private static final Value KEY = Value.of("claim");
+  private static final Value FREE = Value.of("free");
+  private static final int MAX_CLAIMS = 10;
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /// Acquires the lock for this process. A stale lock left by a terminated local process is
+  /// ignored.
+  ///
+  /// @param client a client of the cluster, which is closed with the lock
+  /// @throws IOException if another run holds the lock or the cluster does not respond
+  static ClusterLock acquire(Client client) throws IOException {
+    ClusterLock claim = new ClusterLock(client, Value.of(RunTag.next().text()));
+    try {
+      claim.claim();
+      return claim;
+    } catch (IOException | RuntimeException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  /// Repeats the claim until it is read back. No reply to the claim itself proves anything: it may
+  /// have been refused only for the moment, or may still take effect.
+  private void claim() throws IOException {
+    String refusal = "";
+    for (int attempt = 0; attempt < MAX_CLAIMS; attempt++) {
+      Value previous = read(client);
+      if (previous.equals(owner)) {
+        return;
+      }
+      if (isHeld(previous)) {
+        throw new IOException(
+            "another run is testing this cluster; if it has finished, `labrys clean --all FILE`"
+                + " releases its claim");
+      }
+      Reply reply = replace(previous, owner);
+      if (!(reply.outcome() instanceof Outcome.Ok)) {
+        refusal = reply.remark();
+        Await.sleep(RETRY_INTERVAL);
+      }
+    }
+    throw new IOException(
+        "can't take the lock of the cluster, which needs compare-and-set: " + refusal);
+  }
+
+  /// Returns the current value of the lock.
+  static Value read(Client client) throws IOException {
+    Reply reply = client.invoke(new Action(MODEL, "read", KEY, Value.nil()), TIMEOUT);
+    if (reply.outcome() instanceof Outcome.Ok(Value value)) {
+      return value;
+    }
+    throw new IOException("the cluster does not respond: " + reply.remark());
+  }
+
+  private static boolean isHeld(Value previous) {
+    return previous instanceof Value.Text(String owner)
+        && !previous.equals(FREE)
+        && !RunTag.parse(owner).map(RunTag::isGone).orElse(false);
+  }
+
+  private Reply replace(Value previous, Value replacement) {
+    return client.invoke(
+        new Action(MODEL, "cas", KEY, Value.sequence(previous, replacement)), TIMEOUT);
+  }
+
+  /// Releases the lock held by a terminated run.
+  ///
+  /// @param isForced whether to release the lock even if its run may be active
+  /// @throws IOException if the run may still be active
+  static void releaseStale(Client client, boolean isForced) throws IOException {
+    try (ClusterLock claim = new ClusterLock(client, FREE)) {
+      Value currentOwner = read(client);
+      if (isHeld(currentOwner) && !isForced) {
+        throw new IOException(
+            "a run on this or another machine may still be testing this cluster; use --all to"
+                + " clean up anyway");
+      }
+      claim.replace(currentOwner, FREE);
+    }
+  }
+
+  /// Releases this lock.
+  @Override
+  public void close() {
+    try (client) {
+      replace(owner, FREE);
+    }
+  }
+}

@@ -1,0 +1,208 @@
+package dev.labrys.harness.engine.spec;
+
+import dev.labrys.checker.run.review.Check;
+import dev.labrys.cluster.Client;
+import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.harness.systemfile.TestSetting;
+import dev.labrys.harness.systemfile.TestSettings;
+import dev.labrys.history.Seed;
+import dev.labrys.nemesis.Plan;
+import dev.labrys.workload.Generator;
+import dev.labrys.workload.Pace;
+import dev.labrys.workload.WorkloadPlan;
+import dev.labrys.workload.Workloads;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/// The configuration of a run. Simulated runs of equal experiments produce identical histories.
+///
+/// @param name the display name
+/// @param seed the seed for all random choices
+/// @param cluster the cluster under test
+/// @param load the workload and client options
+/// @param nemesis the faults
+/// @param huntContext what it inherits from a hunt
+/// @param isShrunk whether everything that one violation does not need has been removed
+public record Experiment(
+    String name,
+    long seed,
+    ClusterPlan cluster,
+    Load load,
+    NemesisPlan nemesis,
+    HuntContext huntContext,
+    boolean isShrunk) {
+  private static final long MAX_QUIET = TimeUnit.MINUTES.toNanos(1);
+
+  public Experiment {
+    InvalidInputException.require(!name.isBlank(), "the run name must not be blank");
+  }
+
+  /// Creates an experiment that is not part of a hunt.
+  public Experiment(String name, long seed, ClusterPlan cluster, Load load, NemesisPlan nemesis) {
+    this(name, seed, cluster, load, nemesis, HuntContext.NONE, false);
+  }
+
+  /// Returns a builder of experiments on `cluster`.
+  public static ExperimentBuilder builder(ClusterPlan cluster) {
+    return new ExperimentBuilder(cluster);
+  }
+
+  /// Returns a builder that is initialized from this experiment.
+  public ExperimentBuilder toBuilder() {
+    return builder(cluster)
+        .name(name)
+        .seed(seed)
+        .load(load)
+        .nemesis(nemesis)
+        .huntContext(huntContext)
+        .shrunk(isShrunk);
+  }
+
+  /// The value of each [TestSetting], except the recovery bound, which belongs to the faults.
+  public record Load(TestSettings settings) {
+    public Load {
+      settings = settings.without(TestSetting.RECOVERY).withDefaults();
+    }
+
+    public Load(
+        String workload,
+        int clients,
+        double rate,
+        Duration time,
+        Duration timeout,
+        Client.Routing routing) {
+      this(
+          TestSettings.NONE
+              .with(TestSetting.WORKLOAD, workload)
+              .with(TestSetting.CLIENTS, clients)
+              .with(TestSetting.RATE, rate)
+              .with(TestSetting.TIME, time)
+              .with(TestSetting.CLIENT_TIMEOUT, timeout)
+              .with(TestSetting.ROUTE, routing));
+    }
+
+    public String workload() {
+      return settings.get(TestSetting.WORKLOAD);
+    }
+
+    public int clients() {
+      return settings.get(TestSetting.CLIENTS);
+    }
+
+    public double rate() {
+      return settings.get(TestSetting.RATE);
+    }
+
+    public Duration time() {
+      return settings.get(TestSetting.TIME);
+    }
+
+    public Duration timeout() {
+      return settings.get(TestSetting.CLIENT_TIMEOUT);
+    }
+
+    public Client.Routing routing() {
+      return settings.get(TestSetting.ROUTE);
+    }
+  }
+
+  /// What a run requires besides its plan.
+  public enum Demand {
+    /// Each kind of fault in the plan must be injected, because the user has asked for it.
+    EVERY_FAULT,
+    /// A minority must be unavailable for a recovery bound. A plan of random faults begins with
+    /// such a step, if the run is long enough.
+    MINORITY_LOSS,
+    /// The system is held to the promise `idle-periods`, whether or not it makes it.
+    IDLE_PERIODS,
+    /// The only fault is a gray failure, during which the outage and the latency are measured.
+    SURVIVAL_FIGURES
+  }
+
+  /// The faults of a run.
+  ///
+  /// @param recovery the time within which a healthy majority must make progress
+  /// @param maxOutage the user's own limit on any outage, even outside the rule of liveness
+  public record NemesisPlan(
+      Plan plan, Duration recovery, List<Demand> demands, Optional<Duration> maxOutage) {
+    public NemesisPlan(Plan plan, Duration recovery, List<Demand> demands) {
+      this(plan, recovery, demands, Optional.empty());
+    }
+
+    public NemesisPlan(Plan plan, Duration recovery, Demand... demands) {
+      this(plan, recovery, List.of(demands));
+    }
+
+    public NemesisPlan {
+      InvalidInputException.require(recovery.isPositive(), "the recovery time must be positive");
+      demands = List.copyOf(demands);
+    }
+
+    /// Returns a copy with another plan, without the demands that concern the current plan.
+    NemesisPlan with(Plan other) {
+      return new NemesisPlan(
+          other,
+          recovery,
+          demands.stream().filter(Demand.IDLE_PERIODS::equals).toList(),
+          maxOutage);
+    }
+
+    /// Returns whether there are any faults.
+    public boolean isAny() {
+      return !plan.equals(Plan.NONE);
+    }
+  }
+
+  /// Returns the time at which all faults are healed, which leaves time to recover under load.
+  public long quietNanos() {
+    return quietNanos(load.time().toNanos());
+  }
+
+  private long quietNanos(long total) {
+    long recovery = nemesis.recovery().toNanos();
+    long quiet = Math.max(Math.min(total / 5, MAX_QUIET), recovery + recovery / 5);
+    return total - Math.min(quiet, total / 2);
+  }
+
+  /// Returns the time at which the plan ends if nothing delays it.
+  public long planNanos() {
+    return nemesis.plan().lengthNanos(new Seed(seed));
+  }
+
+  /// Returns the shortest time, in whole seconds, that fits the plan and the recovery from it.
+  public Duration timeForPlan() {
+    long planNanos = planNanos();
+    Duration time = Duration.ofSeconds(TimeUnit.NANOSECONDS.toSeconds(planNanos));
+    while (quietNanos(time.toNanos()) <= planNanos) {
+      time = time.plusSeconds(1);
+    }
+    return time;
+  }
+
+  /// Returns the workload, as the cluster runs it.
+  ///
+  /// @throws InvalidInputException if there is no such workload, or the cluster can't run it
+  public WorkloadPlan workload() {
+    WorkloadPlan workload = SupportedWorkloads.of(cluster).require(load.workload());
+    return cluster.running().isPresent() ? workload.confined() : workload;
+  }
+
+  /// Returns whether the workload comes with Labrys, so that its check needs neither the system nor
+  /// any code of the user.
+  public boolean hasBuiltInWorkload() {
+    return Workloads.BUILT_IN.names().contains(Workloads.nameIn(load.workload()));
+  }
+
+  /// Returns the check of each model of the workload.
+  public Map<String, Check> checks() {
+    return (hasBuiltInWorkload() ? Workloads.BUILT_IN.named(load.workload()) : workload()).checks();
+  }
+
+  /// Limits `work` to the configured rate.
+  public Generator paced(Generator work) {
+    return load.rate() == 0 ? work : work.paced(Pace.poisson(load.rate()));
+  }
+}

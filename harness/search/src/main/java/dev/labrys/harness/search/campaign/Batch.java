@@ -1,0 +1,164 @@
+package dev.labrys.harness.search.campaign;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.labrys.cluster.host.Await;
+import dev.labrys.history.record.Guarantee;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// The threads of one call of [Campaign#perform].
+///
+/// Simulated runs are counted in their order, not as they finish, so the parallelism affects
+/// neither which run shows a finding first nor where a campaign stops.
+final class Batch {
+  private static final long POLL_MILLIS = 20;
+
+  /// The CPU utilization below which a further real cluster is started, and its averaging period.
+  private static final double MAX_CPU_LOAD = 0.7;
+
+  private static final Duration CPU_LOAD_PERIOD = Duration.ofSeconds(2);
+  private static final Duration MAX_OUTAGE_WAIT = Duration.ofMinutes(2);
+
+  private final Campaign campaign;
+  private final RunExecutor executor;
+  private final Iterator<PlannedRun> runs;
+  private final Budget budget;
+  private final Deadline deadline;
+
+  /// The lock that is held while a worker waits for idle processors, so that runs are added one at
+  /// a time.
+  private final Lock admission = new ReentrantLock();
+
+  /// The new findings that have not been passed to the listener.
+  private final BlockingQueue<Finding> unreported = new LinkedBlockingQueue<>();
+
+  /// The runs that have started but are not counted yet, in order, with their results once they
+  /// have finished.
+  private final SequencedMap<PlannedRun, Optional<Campaign.Result>> pending = new LinkedHashMap<>();
+
+  private long runsLeft;
+  private volatile boolean isStopped;
+
+  Batch(Campaign campaign, Iterator<PlannedRun> runs, Budget budget) {
+    this.campaign = campaign;
+    this.executor = campaign.executor();
+    this.runs = runs;
+    this.budget = budget;
+    this.runsLeft = budget.maxRuns();
+    this.isStopped = budget.isEnough().test(campaign.tally());
+    this.deadline = budget.deadline().or(() -> isStopped);
+  }
+
+  void perform(Campaign.Listener listener) throws IOException {
+    try (ExecutorService threads =
+        Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("campaign-", 0).factory())) {
+      List<CompletableFuture<Void>> workers = new ArrayList<>();
+      for (int number = 0; number < executor.parallel(); number++) {
+        boolean isSpare =
+            !executor.has(Guarantee.VIRTUAL_TIME)
+                && number >= Runtime.getRuntime().availableProcessors();
+        workers.add(CompletableFuture.runAsync(() -> work(isSpare), threads));
+      }
+      report(workers, listener);
+    }
+  }
+
+  private void report(List<CompletableFuture<Void>> workers, Campaign.Listener listener)
+      throws IOException {
+    try {
+      while (!workers.stream().allMatch(CompletableFuture::isDone) || !unreported.isEmpty()) {
+        Finding finding = unreported.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        if (finding != null) {
+          listener.found(finding);
+        }
+      }
+      // A worker that has died must not look like one that has finished.
+      workers.forEach(CompletableFuture::join);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    } finally {
+      isStopped = true;
+    }
+  }
+
+  /// Executes runs until none may start. None starts while another is confirming an outage, so that
+  /// our own load can't hide a liveness bug.
+  ///
+  /// @param isSpare whether each run must wait for idle processors
+  private void work(boolean isSpare) {
+    try (Worker worker = executor.worker()) {
+      while (mayStart()) {
+        if (isSpare) {
+          awaitIdleProcessors();
+        }
+        Await.untilUninterruptibly(
+            MAX_OUTAGE_WAIT, () -> !mayStart() || !executor.isConfirmingOutage());
+        start().ifPresent(run -> finish(run, campaign.execute(run, worker, deadline)));
+      }
+    }
+  }
+
+  private synchronized boolean mayStart() {
+    return runsLeft > 0
+        && !deadline.isOver()
+        && !budget.lastStart().isOver()
+        && !campaign.isAborted();
+  }
+
+  private void awaitIdleProcessors() {
+    OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    admission.lock();
+    try {
+      do {
+        // Each call measures the time since the previous one.
+        double _ = system.getCpuLoad();
+      } while (!Await.untilUninterruptibly(CPU_LOAD_PERIOD, () -> !mayStart())
+          && (system.getCpuLoad() >= MAX_CPU_LOAD || executor.isConfirmingOutage()));
+    } finally {
+      admission.unlock();
+    }
+  }
+
+  private synchronized Optional<PlannedRun> start() {
+    Optional<PlannedRun> next = mayStart() ? campaign.next(runs) : Optional.empty();
+    runsLeft = next.isPresent() ? runsLeft - 1 : 0;
+    next.ifPresent(run -> pending.put(run, Optional.empty()));
+    return next;
+  }
+
+  private synchronized void finish(PlannedRun run, Campaign.Result result) {
+    if (!executor.has(Guarantee.REPEATABLE)) {
+      pending.remove(run);
+      count(result);
+      return;
+    }
+    pending.put(run, Optional.of(result));
+    while (!isStopped && !pending.isEmpty() && pending.firstEntry().getValue().isPresent()) {
+      count(pending.pollFirstEntry().getValue().orElseThrow());
+    }
+  }
+
+  private void count(Campaign.Result result) {
+    unreported.addAll(campaign.add(result));
+    if (budget.isEnough().test(campaign.tally())) {
+      isStopped = true;
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package dev.labrys.harness.search.scenario;
+
+import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.nemesis.FaultKind.DISK_STALL;
+import static dev.labrys.nemesis.FaultKind.ISOLATE;
+import static dev.labrys.nemesis.FaultKind.KILL;
+import static dev.labrys.nemesis.Target.Role.ACTOR;
+import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
+import static dev.labrys.nemesis.Target.Role.LEADER;
+import static dev.labrys.nemesis.Target.Role.MINORITY;
+
+import dev.labrys.harness.engine.spec.Experiment;
+import dev.labrys.history.record.node.Situation;
+import dev.labrys.nemesis.Condition;
+import dev.labrys.nemesis.Plan.Step;
+import java.util.List;
+
+/// The scenario in which all followers fail, and other faults interrupt their recovery. A leader
+/// that outlives its quorum has the longest log, so it tends to be elected again.
+final class LostQuorum {
+  static final Scenario SCENARIO =
+      new Scenario(
+          "lost-quorum",
+          "All followers fail, and other faults interrupt their slow recovery",
+          new Scenario.Weight(120, 1, 1),
+          List.of(
+              Need.SIMULATED_SERVERS,
+              Need.SPARE_NODE,
+              Need.that(
+                  cluster -> cluster.system().reportsStatus(), "it needs the status of nodes"),
+              Need.fault(KILL.on(FOLLOWERS)),
+              Need.fault(ISOLATE.on(LEADER)),
+              Need.fault(DISK_STALL.on(FOLLOWERS))),
+          LostQuorum::draw);
+
+  private LostQuorum() {}
+
+  private static Experiment draw(RunBuilder run) {
+    Draw draw = run.draw();
+
+    double outage = draw.between(1, 2);
+    double recovery = draw.between(0.2, 0.8);
+    List<Step> steps =
+        List.of(
+            inject(ISOLATE.on(LEADER), draw.exactly(outage / 2)),
+            inject(KILL.on(FOLLOWERS), draw.exactly(outage)),
+            inject(
+                DISK_STALL.on(FOLLOWERS), draw.exactly(outage + recovery + draw.between(0.1, 1.2))),
+            run.steps()
+                .after(
+                    outage + recovery,
+                    inject(
+                        draw.any(KILL, KILL, ISOLATE)
+                            .on(
+                                Need.STEPS.unmetBy(run.cluster()).isEmpty()
+                                    ? draw.any(ACTOR, ACTOR, ACTOR, MINORITY)
+                                    : MINORITY),
+                        draw.range(0.1, 1))));
+    // A run of binaries begins with a leader.
+    Condition start =
+        run.cluster().profile() == Profile.BINARIES
+            ? Condition.NOW
+            : Condition.of(Situation.NEW_LEADER);
+    // The actor remains the first leader, even while there is none.
+    Step once = run.steps().after(1.5, Steps.batch(steps)).when(start);
+    return run.healed(List.of(once), run.cluster().profile().warmUp + 6);
+  }
+}

@@ -1,0 +1,49 @@
+package dev.labrys.harness.search.scenario;
+
+import static dev.labrys.harness.search.scenario.Steps.batch;
+import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.nemesis.FaultKind.REMOVE;
+import static dev.labrys.nemesis.Target.Role.LEADER;
+import static dev.labrys.nemesis.Target.Role.ONE;
+
+import dev.labrys.harness.engine.spec.Experiment;
+import dev.labrys.history.record.Tolerance;
+import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.Target;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The scenario that keeps removing nodes, often the leader, and adding them again.
+final class Membership {
+  private static final Fault REMOVAL =
+      REMOVE.on(new Target.Drawn(List.of(new Target.Choice(1, LEADER), new Target.Choice(1, ONE))));
+
+  static final Scenario SCENARIO =
+      new Scenario(
+          "membership",
+          "Nodes are removed and added again, during failovers if they can be",
+          new Scenario.Weight(2, 40, 40),
+          List.of(
+              Need.SPARE_NODE, Need.tolerance(Tolerance.MEMBERSHIP_CHANGES), Need.fault(REMOVAL)),
+          Membership::draw);
+
+  private Membership() {}
+
+  private static Experiment draw(RunBuilder run) {
+    Draw draw = run.draw();
+    long until = draw.nanos(run.end());
+    List<Step> steps = new ArrayList<>();
+    if (run.cluster().rejoinsEmpty()) {
+      steps.add(inject(REMOVAL, draw.shortRange(2, 4)).until(until, draw.shortRange(3, 6)));
+    } else {
+      steps.add(inject(REMOVAL, draw.range(1, 2)).until(until, draw.range(1, 2)));
+      if (!run.cluster().possible(Steps.DEPOSING).isEmpty()) {
+        steps.add(run.steps().failover().until(until, draw.range(1, 5)));
+      }
+      run.steps().slowNetwork(run.end()).ifPresent(steps::add);
+    }
+    long start = draw.nanos(run.cluster().profile().warmUp);
+    return run.healed(List.of(batch(steps).at(start)), run.end());
+  }
+}

@@ -1,5 +1,0 @@
-/// The specification of a run: cluster, load and faults.
-@NullMarked
-package dev.labrys.harness.experiment.spec;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Runs the plan of [dev.labrys.nemesis.liveness.SleepStall], and explains what the cluster did.
-@NullMarked
-package dev.labrys.harness.repro;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The scenarios of hunts, and how runs are drawn from them.
-@NullMarked
-package dev.labrys.harness.scenario;
-
-import org.jspecify.annotations.NullMarked;

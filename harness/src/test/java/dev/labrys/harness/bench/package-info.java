@@ -1,5 +1,0 @@
-/// Benchmarks of the checker, of complete runs and of hunts.
-@NullMarked
-package dev.labrys.harness.bench;
-
-import org.jspecify.annotations.NullMarked;

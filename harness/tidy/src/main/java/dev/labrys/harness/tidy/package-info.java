@@ -1,5 +1,0 @@
-/// Checks of the code itself, as tests. There is no main code: the tests read every other module.
-@NullMarked
-package dev.labrys.harness.tidy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/// Linters and unit tests of the Go and Rust code. There is no main code, but a forked compiler
-/// warns if the directory of main classes is missing.
-@NullMarked
-package dev.labrys.harness.toolchains;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// Benchmarks of the checker, of complete runs and of hunts.
+@NullMarked
+package dev.labrys.tools.bench;
+
+import org.jspecify.annotations.NullMarked;
