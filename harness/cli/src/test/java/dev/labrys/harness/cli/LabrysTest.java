@@ -68,12 +68,7 @@ final class LabrysTest {
   void groupsRunOptions() {
     assertThat(CommandLineResult.in(HERE, "run", "--help").out())
         .containsSubsequence(
-            "Cluster:",
-            "--deploy",
-            "Workload:",
-            "--workload",
-            "Faults:",
-            "--faults",
+            "--faults", "Cluster:", "--deploy", "Workload and bound:", "--workload",
             "Seed and output:",
             "--seed",
             "Exit codes:",

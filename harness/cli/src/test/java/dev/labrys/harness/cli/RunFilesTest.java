@@ -45,8 +45,8 @@ final class RunFilesTest {
           run --faults ./dir           | 64 | dir is not a run directory
           run --seed 99999999999999999999   | 64 | is not a long
           run --nodes 1.5                   | 64 | expected a number of nodes, not 1.5
-          run --rate -1                     | 64 | is not a count
-          run --time 1000h                  | 64 | the time must be positive and at most 7 days
+          run --rate -1                     | 64 | rate: expected a number from 0
+          run --time 1000h                  | 64 | time: expected at most 168h
           """)
   void reportsFileOfWrongKind(String command, int exitCode, String message) {
     String[] words = command.split(" ", -1);

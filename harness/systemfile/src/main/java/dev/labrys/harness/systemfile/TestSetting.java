@@ -68,9 +68,7 @@ public record TestSetting<T>(
 
   public static final TestSetting<Client.Routing> ROUTE =
       new TestSetting<>(
-          "route",
-          Optional.empty(),
-          Scope.RUN,
+          "route", Optional.empty(), Scope.RUN_UNLISTED,
           ValueType.oneOf(Client.Routing.class),
           Optional.of(Client.Routing.OWN_NODE),
           "Where clients send requests: 'leader', or 'own-node' to assign each client a node that it uses whenever possible.",
@@ -107,7 +105,9 @@ public record TestSetting<T>(
   public enum Scope {
     /// Only for a single run. Hunts draw it, and suites have a field with another meaning.
     RUN,
-    /// Also for all runs of a hunt, a suite or a system.
+/// Like [#RUN], but so rarely needed that `--help` omits it.
+RUN_UNLISTED,
+/// Also for all runs of a hunt, a suite or a system.
     ANY_TEST
   }
 

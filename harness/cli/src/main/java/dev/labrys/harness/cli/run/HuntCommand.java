@@ -161,7 +161,7 @@ public final class HuntCommand implements Callable<Integer> {
           "Directory in which to save failing runs and the summary. Default: ${DEFAULT-VALUE}.")
   private String out = "runs";
 
-  @ArgGroup(validate = false, heading = "%nCluster:%n")
+  @ArgGroup(validate = false, order = 1, heading = "%nCluster:%n")
   private ClusterArguments cluster = new ClusterArguments();
 
   private final SettingOptions settings = new SettingOptions();

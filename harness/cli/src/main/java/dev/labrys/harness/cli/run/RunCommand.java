@@ -81,7 +81,7 @@ public final class RunCommand implements Callable<Integer> {
       description = ClusterArguments.SYSTEM + " Default: ${DEFAULT-VALUE}.")
   private String system = SystemUnderTest.DEFAULT;
 
-  @ArgGroup(validate = false, heading = "%nCluster:%n")
+  @ArgGroup(validate = false, order = 1, heading = "%nCluster:%n")
   private ClusterArguments cluster = new ClusterArguments();
 
   private final SettingOptions settings = new SettingOptions();
@@ -101,7 +101,7 @@ public final class RunCommand implements Callable<Integer> {
       })
   private @Nullable String faults;
 
-  @ArgGroup(validate = false, heading = "%nSeed and output:%n")
+  @ArgGroup(validate = false, order = 3, heading = "%nSeed and output:%n")
   private OutputOptions output = new OutputOptions();
 
   public RunCommand(Terminal terminal, Drivers drivers) {

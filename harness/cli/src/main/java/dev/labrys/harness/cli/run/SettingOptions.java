@@ -16,7 +16,7 @@ final class SettingOptions {
 
   /// Adds all settings to `labrys run`, with their defaults.
   void addAllTo(CommandSpec command, String heading) {
-    ArgGroupSpec.Builder group = ArgGroupSpec.builder().validate(false).heading(heading);
+    ArgGroupSpec.Builder group = ArgGroupSpec.builder().validate(false).order(2).heading(heading);
     for (TestSetting<?> setting : TestSetting.ALL) {
       String[] names =
           Stream.concat(setting.shortOption().stream(), Stream.of("--" + setting.name()))
@@ -28,7 +28,7 @@ final class SettingOptions {
 
   /// Adds the settings that apply to all runs of a command.
   void addSharedTo(CommandSpec command, String heading) {
-    ArgGroupSpec.Builder group = ArgGroupSpec.builder().validate(false).heading(heading);
+    ArgGroupSpec.Builder group = ArgGroupSpec.builder().validate(false).order(2).heading(heading);
     TestSetting.SHARED.forEach(setting ->
         group.addArg(option(setting, new String[] {"--" + setting.name()}, setting.description())));
     command.addArgGroup(group.build());
@@ -39,7 +39,7 @@ final class SettingOptions {
         OptionSpec.builder(names)
             .type(String.class)
             .paramLabel(setting.type().label())
-            .description(description)
+            .description(description).hidden(setting.scope() == TestSetting.Scope.RUN_UNLISTED)
             .build();
     options.put(setting, option);
     return option;

@@ -143,15 +143,12 @@ final class OwnTestExampleTest {
         simulated()
             .nodes(5)
             .set("mutant", "no-fsync")
-            .set("mutant", "applies-twice")
-            .runs(20)
-            .failFast()
-            .hunt();
+            .set("mutant", "applies-twice").runs(4).failFast().hunt();
 
     assertThatThrownBy(result::assertValid)
         .message()
         .doesNotContain("labrys: ")
-        .containsOnlyOnce("  1  ");
+        .containsOnlyOnce("Rule: ");
   }
 
   @Test

@@ -110,7 +110,7 @@ final class ExperimentFileTest {
           "nodes" : 3    | "nodes" : 99999999999999999999 | experiment.json:9:
           "nodes" : 3    | "nodes" : 3.5                  | field cluster.nodes is missing or has the wrong type
           "containers"   | "moon" | 'moon' is not one of processes, containers, simulation
-          "own-node"     | "any"  | 'any' is not one of leader, own-node
+          "own-node"     | "any"  | route: expected one of leader, own-node, not 'any'
           "image"        | "@class" | field cluster.image is missing
           "nodes" : 3    | "nodes" : 3, "@class" : "java.io.File" | unknown field cluster.@class
           "nodes" : 3    | "nodes" : 3, "nodes" : 5 | Duplicate Object property "nodes"
@@ -119,7 +119,7 @@ final class ExperimentFileTest {
           "no-op=false"  | null   | field cluster.settings.1 is missing
           "labrys-experiment" : 8 | "labrys-experiment" : 9, "new" : 1 | another version of Labrys
           "mixed"        | NaN    | experiment.json:17:
-          "rate" : 0.5   | "rate" : -1.0 | the rate must be between 0 and 1000000, not -1.0
+          "rate" : "0.5" | "rate" : "-1" | rate: expected a number from 0 to 1000000, not '-1'
           """)
   void reportsLocationOfError(String text, String other, String expectedError) throws IOException {
     Path file = folder.resolve("experiment.json");

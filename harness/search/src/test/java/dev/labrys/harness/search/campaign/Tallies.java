@@ -123,7 +123,7 @@ public final class Tallies {
   }
 
   /// Draws a run, which is valid more often than not.
-  static Sample draw(RandomGenerator random, long number) {
+  public static Sample draw(RandomGenerator random, long number) {
     Status status =
         random.nextBoolean()
             ? Status.VALID
