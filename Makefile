@@ -26,7 +26,7 @@ generate: ## Rewrite the generated pages and schemas
 	$(NAMED)='*ReferenceTest,*SchemaTest' -Dgolden.rewrite=true
 
 analyze: ## Run Error Prone and NullAway
-	$(MVN) --fail-at-end -Panalysis compile
+	$(MVN) --fail-at-end -Panalysis process-classes
 
 lint: analyze lint-scripts ## Run all static checks, including formatting and layering
 	$(MVN) test -Dtags=lint

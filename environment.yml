@@ -8,6 +8,7 @@ dependencies:
   - delve>=1.26
   - consul
   - docker-compose
+  - docker-buildx
   # The documentation site, the workflows and the scripts.
   - mdbook=0.5.2
   - actionlint

@@ -1,6 +1,6 @@
 # The suite by which Labrys tests itself: ./labrys suite run nightly.yaml
-# The nodes run in containers, and their traffic passes through the built-in Toxiproxy. No image is
-# downloaded; Go builds etcd and NATS. Without a Docker engine, add --deploy processes.
+# The nodes run in containers, and their traffic passes through Shopify's Toxiproxy.
+# Go builds etcd and NATS. Without a Docker engine, add --deploy processes.
 suite: nightly
 time: 30s
 deploy: containers

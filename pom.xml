@@ -81,6 +81,11 @@
     <version.mima>2.4.48</version.mima>
     <version.fabric8>8.0.0</version.fabric8>
     <version.maven>3.9.16</version.maven>
+    <version.netty>4.2.22.Final</version.netty>
+    <version.bouncycastle>1.87</version.bouncycastle>
+    <!-- These two follow MIMA and Testcontainers. -->
+    <version.maven-resolver>1.9.27</version.maven-resolver>
+    <version.docker-java>3.7.1</version.docker-java>
     <version.gson>2.15.0</version.gson>
     <version.testcontainers>2.0.5</version.testcontainers>
     <version.slf4j>2.0.20</version.slf4j>
@@ -164,6 +169,12 @@
         <groupId>dev.labrys</groupId>
         <artifactId>labrys-nemesis</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.labrys</groupId>
+        <artifactId>labrys-nemesis</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>dev.labrys</groupId>
@@ -287,7 +298,7 @@
           <exclusion>
             <!-- The HTTP client of the JDK replaces it. -->
             <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-httpclient-vertx</artifactId>
+            <artifactId>kubernetes-httpclient-vertx-5</artifactId>
           </exclusion>
         </exclusions>
       </dependency>
@@ -295,6 +306,73 @@
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-httpclient-jdk</artifactId>
         <version>${version.fabric8}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${version.netty}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${version.bouncycastle}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${version.bouncycastle}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>5.7</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-client-api</artifactId>
+        <version>${version.fabric8}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-core</artifactId>
+        <version>${version.fabric8}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-batch</artifactId>
+        <version>${version.fabric8}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-model-admissionregistration</artifactId>
+        <version>${version.fabric8}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven</groupId>
+        <artifactId>maven-settings</artifactId>
+        <version>${version.maven}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven</groupId>
+        <artifactId>maven-settings-builder</artifactId>
+        <version>${version.maven}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven.resolver</groupId>
+        <artifactId>maven-resolver-api</artifactId>
+        <version>${version.maven-resolver}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.maven.resolver</groupId>
+        <artifactId>maven-resolver-util</artifactId>
+        <version>${version.maven-resolver}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.docker-java</groupId>
+        <artifactId>docker-java-api</artifactId>
+        <version>${version.docker-java}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -385,6 +463,14 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+          <configuration>
+            <failOnWarning>true</failOnWarning>
+            <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
+            <ignoredUnusedDeclaredDependencies>*</ignoredUnusedDeclaredDependencies>
+            <ignoredUsedUndeclaredDependencies>org.junit.*,org.opentest4j</ignoredUsedUndeclaredDependencies>
+            <!-- Tests may use what their module brings along. -->
+            <excludedClasses>.*Test([$].*)?</excludedClasses>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -584,6 +670,20 @@
       <build>
         <pluginManagement>
           <plugins>
+          <plugin>
+            <!-- Every library that the code imports must be declared. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>imports-are-declared</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>analyze-only</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>

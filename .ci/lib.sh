@@ -59,6 +59,10 @@ spawn() {
 start_engine() {
   ! docker version &>/dev/null || return 0
   export DOCKER_HOST=unix://$scratch/docker.sock
+  # Docker finds BuildKit's client among the plug-ins of its configuration.
+  export DOCKER_CONFIG=$scratch/config
+  mkdir -p "$DOCKER_CONFIG/cli-plugins"
+  ln -s "$(command -v docker-buildx)" "$DOCKER_CONFIG/cli-plugins"
   # Tests must not pull images. An unreachable proxy makes any attempt fail immediately.
   spawn env HTTP_PROXY=http://127.0.0.1:9 HTTPS_PROXY=http://127.0.0.1:9 dockerd \
     --host "$DOCKER_HOST" --data-root "$scratch/data" --exec-root "$scratch/exec" \

@@ -140,6 +140,12 @@
       <dependencies>
         <dependency>
           <groupId>dev.labrys</groupId>
+          <artifactId>labrys-nemesis</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.labrys</groupId>
           <artifactId>labrys-histories</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

@@ -95,6 +95,12 @@
       <dependencies>
         <dependency>
           <groupId>dev.labrys</groupId>
+          <artifactId>labrys-nemesis</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.labrys</groupId>
           <artifactId>labrys-engine</artifactId>
           <type>test-jar</type>
           <scope>test</scope>

@@ -12,6 +12,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <mdep.analyze.skip>true</mdep.analyze.skip>
   </properties>
   <profiles>
     <profile>
@@ -25,6 +26,12 @@
         <dependency>
           <groupId>dev.labrys</groupId>
           <artifactId>labrys-cli</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.labrys</groupId>
+          <artifactId>labrys-engine</artifactId>
+          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -60,8 +60,8 @@ public final class ExistingProxies implements Links {
     }
   }
 
-  private static ExternalServer server(URI url) {
-    return new ExternalServer(
+  private static ToxiproxyServer server(URI url) {
+    return new ToxiproxyServer(
         new Address(
             url.getHost().replaceAll("[\\[\\]]", ""), url.getPort() < 0 ? 80 : url.getPort()));
   }
@@ -143,7 +143,7 @@ public final class ExistingProxies implements Links {
 
   /// A cut begins before the toxics change, and ends after that.
   private static void apply(URI url, State state) throws IOException {
-    ExternalServer server = server(url);
+    ToxiproxyServer server = server(url);
     Proxy proxy = server.find(name(url));
     server.call(() -> {
       if (state.isCut()) {
@@ -160,8 +160,8 @@ public final class ExistingProxies implements Links {
             .latency(
                 TOXIC_PREFIX + delay.getKey(),
                 delay.getKey(),
-                Toxics.millis(delay.getValue().delayNanos()))
-            .setJitter(Toxics.millis(delay.getValue().jitterNanos()));
+                ToxicProxy.millis(delay.getValue().delayNanos()))
+            .setJitter(ToxicProxy.millis(delay.getValue().jitterNanos()));
       }
       if (!state.isCut()) {
         proxy.enable();

@@ -15,14 +15,14 @@ import java.util.Set;
 /// are kept even with [CleanupScope#ALL].
 public final class ProxyLeftovers implements Leftovers {
   private final Address server;
-  private final ExternalServer api;
+  private final ToxiproxyServer api;
 
   /// Creates an instance for one server.
   ///
   /// @param server the address of the server's API
   public ProxyLeftovers(Address server) {
     this.server = server;
-    this.api = new ExternalServer(server);
+    this.api = new ToxiproxyServer(server);
   }
 
   @Override
@@ -30,7 +30,7 @@ public final class ProxyLeftovers implements Leftovers {
     return api.proxies().stream()
         .sorted()
         .flatMap(proxy ->
-            LinkProxies.run(proxy)
+            ToxiproxyLinks.run(proxy)
                 .flatMap(RunTag::parse)
                 .filter(tag -> tag.isIn(scope))
                 .map(tag -> new Leftover(name(proxy), tag, () -> api.delete(proxy)))

@@ -20,7 +20,7 @@ final class Reachability {
   /// Checks the server.
   ///
   /// @throws IOException if the byte does not arrive
-  static void require(LinkProxies links, Address api) throws IOException {
+  static void require(ToxiproxyLinks links, Address api) throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try (ServerSocket node = new ServerSocket(0, 1, loopback)) {
       node.setSoTimeout(TIMEOUT_MILLIS);

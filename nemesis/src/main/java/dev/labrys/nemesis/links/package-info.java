@@ -1,5 +1,4 @@
-/// Routes the links between nodes through Toxiproxy. The entry point is
-/// [dev.labrys.nemesis.links.LinkProxies].
+/// Links through Shopify's Toxiproxy, which is controlled with toxiproxy-java.
 @NullMarked
 package dev.labrys.nemesis.links;
 

@@ -14,8 +14,8 @@ final class LinksRunner {
   ///
   /// @param arguments the host and port of the server's API
   public static void main(String... arguments) throws IOException {
-    LinkProxies links =
-        LinkProxies.shared(new Address(arguments[0], Integer.parseInt(arguments[1])));
+    ToxiproxyLinks links =
+        ToxiproxyLinks.shared(new Address(arguments[0], Integer.parseInt(arguments[1])));
     links.between(
         new Party.Clients(), NodeId.numbered(1), new Address("127.0.0.1", 9), "127.0.0.1");
     System.out.println("RUNNING");

@@ -8,31 +8,30 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.RunTag;
-import dev.labrys.nemesis.toxiproxy.ToxiproxyOptions;
-import dev.labrys.nemesis.toxiproxy.ToxiproxyServer;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Tests cleanup on a server that outlives the runs that use it.
+@Tag("gate")
 @Timeout(120)
 final class ProxyLeftoversTest {
   private static final String LOOPBACK = "127.0.0.1";
   private static final Address NOWHERE = new Address(LOOPBACK, 9);
 
-  private ToxiproxyServer server;
+  private ShopifyToxiproxy server;
   private Address api;
   private ProxyLeftovers leftovers;
 
   @BeforeEach
   void start() throws IOException {
-    server = ToxiproxyServer.start(ToxiproxyOptions.anywhere(name -> new Random(name.hashCode())));
-    api = new Address(LOOPBACK, server.address().getPort());
+    server = ShopifyToxiproxy.start();
+    api = server.api();
     leftovers = new ProxyLeftovers(api);
   }
 
@@ -42,7 +41,7 @@ final class ProxyLeftoversTest {
   }
 
   private List<String> there() throws IOException {
-    return new ExternalServer(api).proxies();
+    return new ToxiproxyServer(api).proxies();
   }
 
   @Test
@@ -51,7 +50,7 @@ final class ProxyLeftoversTest {
     client.createProxy("of-somebody-else", LOOPBACK + ":0", NOWHERE.toString());
     client.createProxy("labrys.run.clients.n1", LOOPBACK + ":0", NOWHERE.toString());
     Process killed = LinksRunner.start(api);
-    try (LinkProxies living = LinkProxies.shared(api)) {
+    try (ToxiproxyLinks living = ToxiproxyLinks.shared(api)) {
       living.between(new Party.Clients(), NodeId.numbered(1), NOWHERE, LOOPBACK);
       assertThat(leftovers.find(CleanupScope.ORPHANS)).isEmpty();
       assertThat(there()).hasSize(4);
@@ -79,7 +78,7 @@ final class ProxyLeftoversTest {
   void proxiesOfOtherMachinesAreKept() throws IOException {
     String here = RunTag.next().text();
     String elsewhere = "0".repeat(16) + here.substring(16);
-    try (LinkProxies links = LinkProxies.at(api, elsewhere)) {
+    try (ToxiproxyLinks links = ToxiproxyLinks.at(api, elsewhere)) {
       links.between(new Party.Clients(), NodeId.numbered(1), NOWHERE, LOOPBACK);
 
       assertThat(leftovers.find(CleanupScope.ORPHANS)).isEmpty();
@@ -94,7 +93,7 @@ final class ProxyLeftoversTest {
     assertThatThrownBy(() -> leftovers.find(CleanupScope.ORPHANS))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("cannot reach the Toxiproxy server at");
-    assertThatThrownBy(() -> LinkProxies.shared(api))
+    assertThatThrownBy(() -> ToxiproxyLinks.shared(api))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("cannot reach the Toxiproxy server at");
   }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -37,7 +36,7 @@ public final class Engine {
     this.clientHost = clientHost;
   }
 
-  /// Returns the engine at `DOCKER_HOST`, or the local one.
+  /// Returns the engine at `DOCKER_HOST`, or else the one that Testcontainers finds.
   ///
   /// @throws ContainersUnavailable if there is no usable engine
   public static Engine find() throws ContainersUnavailable {
@@ -51,13 +50,7 @@ public final class Engine {
       throw new ContainersUnavailable(
           "the Docker engine at %s can't be used: %s".formatted(host, explain(e)));
     }
-    URI found = DockerClientFactory.instance().getTransportConfig().getDockerHost();
-    if (!Objects.equals(found, host)) {
-      throw new ContainersUnavailable(
-          ("%s responds, but Testcontainers uses %s: set DOCKER_HOST to the one you want, and see"
-                  + " .testcontainers.properties in your home directory")
-              .formatted(host, found));
-    }
+
     return new Engine(host, client, clientHost(host, environment));
   }
 
@@ -66,14 +59,36 @@ public final class Engine {
   ///
   /// @throws ContainersUnavailable if no engine responds
   public static URI probe() throws ContainersUnavailable {
-    Optional<String> dockerHost =
-        Optional.ofNullable(
-            TestcontainersConfiguration.getInstance().getEnvVarOrUserProperty("docker.host", null));
-    return EngineProbe.first(EngineProbe.candidates(dockerHost, System.getenv()));
+    String requested =
+        TestcontainersConfiguration.getInstance().getEnvVarOrUserProperty("docker.host", "");
+    String advice = "only containers need Docker";
+    try {
+      URI found =
+          call("find a Docker engine", DockerClientFactory.instance()::getTransportConfig)
+              .getDockerHost();
+      // Testcontainers goes on to other engines if the requested one does not respond.
+      if (requested.isEmpty()
+          || found.getSchemeSpecificPart().equals(URI.create(requested).getSchemeSpecificPart())) {
+        return found;
+      }
+    } catch (IOException | IllegalArgumentException _) {
+      // Its message only refers to its log, which Labrys discards.
+    }
+    throw new ContainersUnavailable(
+        requested.isEmpty()
+            ? "no Docker engine found. Start one, for example with `systemctl start docker`, check"
+                + " that this user is in the group docker, or set DOCKER_HOST; "
+                + advice
+            : "no Docker engine found at DOCKER_HOST, which is %s. Start it, or correct that address; %s"
+                .formatted(requested, advice));
+  }
+
+  static boolean isUnixSocket(URI host) {
+    return "unix".equals(host.getScheme());
   }
 
   private static String clientHost(URI host, Map<String, String> environment) {
-    if (EngineProbe.isUnixSocket(host)) {
+    if (isUnixSocket(host)) {
       String override = environment.getOrDefault(ImplicitDownloads.HOST_OVERRIDE, "");
       return override.isBlank() ? LOOPBACK : override;
     }
@@ -96,7 +111,7 @@ public final class Engine {
 
   /// Returns whether the engine appears to share this machine's file system.
   boolean isLocal() {
-    return EngineProbe.isUnixSocket(host);
+    return isUnixSocket(host);
   }
 
   /// Returns whether the engine has an image of that name.

@@ -3,6 +3,7 @@ package dev.labrys.cluster.container;
 import com.github.dockerjava.api.command.BuildImageCmd;
 import com.github.dockerjava.api.command.InspectImageResponse;
 import dev.labrys.cluster.ImageRecipe;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.TemporaryFolders;
 import java.io.BufferedOutputStream;
@@ -11,6 +12,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,13 +100,43 @@ public final class ImageBuild {
             + new Fingerprint().add(dockerfile.toString()).text().substring(0, 12);
     synchronized (BUILT) {
       if (!BUILT.contains(dockerfile)) {
-        Engine.callWithOwnTimeout(
-            "build " + dockerfile,
-            () -> await(engine.client().buildImageCmd(dockerfile.toFile()), name));
+        build(dockerfile, name);
         BUILT.add(dockerfile);
       }
     }
     return Image.of(name);
+  }
+
+  /// Builds a user's Dockerfile. Only Docker's own command speaks to BuildKit, which features such
+  /// as `RUN --mount` need, so the engine's older builder is used only without that command.
+  private void build(Path dockerfile, String name) throws IOException {
+    if (ExternalCommand.find("docker").isEmpty()) {
+      Engine.callWithOwnTimeout(
+          "build " + dockerfile,
+          () -> await(engine.client().buildImageCmd(dockerfile.toFile()), name));
+      return;
+    }
+    ProcessBuilder command =
+        ExternalCommand.builder(
+            List.of(
+                "docker",
+                "build",
+                "--tag",
+                name,
+                "--file",
+                dockerfile.toString(),
+                dockerfile.resolveSibling("").toString()));
+    command.environment().put("DOCKER_HOST", engine.toString());
+    try {
+      String _ =
+          new ExternalCommand(command)
+              .mergingErrors()
+              .timeout(Duration.ofHours(BUILD_HOURS))
+              .output();
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot build %s: %s".formatted(dockerfile, ExternalCommand.cause(e)), e);
+    }
   }
 
   /// Derives the tag from the base image, so that images on different bases do not replace each

@@ -4,6 +4,8 @@ import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.Network;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.dockerclient.TransportConfig;
@@ -30,13 +32,14 @@ final class ImplicitDownloads {
   static void requireNone(URI host, Map<String, String> environment) throws ContainersUnavailable {
     boolean usesRyuk = !Boolean.parseBoolean(environment.get(RYUK_DISABLED));
     boolean detectsHost =
-        EngineProbe.isUnixSocket(host)
-            && EngineProbe.isInContainer()
+        Engine.isUnixSocket(host)
+            && Files.exists(Path.of("/.dockerenv"))
             && environment.getOrDefault(HOST_OVERRIDE, "").isBlank();
     if (!usesRyuk && !detectsHost) {
       return;
     }
-    if (EngineProbe.requiresTls(host)) {
+    if ("https".equals(host.getScheme())
+        || ("tcp".equals(host.getScheme()) && environment.containsKey("DOCKER_TLS_VERIFY"))) {
       throw new ContainersUnavailable(
           ("Testcontainers may download its cleanup image, which can't be checked over TLS:"
                   + " set %s=true (Labrys does its own cleanup)")

@@ -4,11 +4,18 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.HttpProbe;
+import dev.labrys.cluster.host.UserCache;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
@@ -19,8 +26,13 @@ import org.testcontainers.utility.DockerImageName;
 /// it.
 public final class ToxiproxyContainer implements Closeable {
 
-  /// The default image.
-  public static final String IMAGE = "shopify/toxiproxy:2.1.4";
+  /// The default image, which Labrys makes from the program. Shopify's own current images are not
+  /// in the registry that engines use by default.
+  public static final String IMAGE = "localhost/labrys-toxiproxy:dev";
+
+  private static final String PROGRAM = "toxiproxy-server";
+  private static final String VERSION = "v2.13.0";
+  private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(10);
 
   private static final String LOOPBACK = "127.0.0.1";
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -46,7 +58,7 @@ public final class ToxiproxyContainer implements Closeable {
           "the engine at %s is on another machine: its Toxiproxy can't reach the nodes here"
               .formatted(engine));
     }
-    new ImageBuild(engine).ensure(new ImageRecipe.Existing(image));
+    ensure(new ImageBuild(engine), image);
     RunLabels run = RunLabels.begin();
     Address api = new Address(LOOPBACK, FreePorts.take(1).getFirst());
     Closeable removal = new EngineResources(engine).removeOnClose(run.id());
@@ -65,6 +77,48 @@ public final class ToxiproxyContainer implements Closeable {
       BestEffort.closeAfter(e, removal);
       throw e;
     }
+  }
+
+  /// Builds or pulls an image if it is missing.
+  private static synchronized void ensure(ImageBuild images, String image) throws IOException {
+    if (!image.equals(IMAGE)) {
+      images.ensure(new ImageRecipe.Existing(image));
+      return;
+    }
+    Optional<Path> installed = ExternalCommand.find(PROGRAM);
+    Path program = installed.isPresent() ? installed.get().toRealPath() : buildProgram();
+    String fingerprint = new Fingerprint().add(program).text();
+    if (!images.isCurrent(IMAGE, fingerprint)) {
+      images.build(
+          IMAGE,
+          "FROM scratch\nCOPY server /\nENTRYPOINT [\"/server\"]\n",
+          fingerprint,
+          Map.of("server", program),
+          Map.of());
+    }
+  }
+
+  /// Builds the server from Shopify's Go module, unless it is in the cache.
+  private static Path buildProgram() throws IOException {
+    Path program = UserCache.folder().resolve("toxiproxy-" + VERSION).resolve("server");
+    if (!Files.exists(program)) {
+      if (ExternalCommand.find("go").isEmpty()) {
+        throw new ContainersUnavailable(
+            "install %s or Go, or name an image with --links toxiproxy:IMAGE".formatted(PROGRAM));
+      }
+      ProcessBuilder install =
+          ExternalCommand.builder(
+              List.of(
+                  "go",
+                  "install",
+                  "-trimpath",
+                  "github.com/Shopify/toxiproxy/v2/cmd/server@" + VERSION));
+      install
+          .environment()
+          .putAll(Map.of("CGO_ENABLED", "0", "GOBIN", program.resolveSibling("").toString()));
+      String _ = new ExternalCommand(install).mergingErrors().timeout(BUILD_TIMEOUT).output();
+    }
+    return program;
   }
 
   private static GenericContainer<?> container(RunLabels run, String image, Address api) {

@@ -1,7 +1,6 @@
 package dev.labrys.cluster.credentials;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -13,16 +12,17 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.apache.hc.client5.http.ssl.DefaultHostnameVerifier;
 
-/// Verifies server certificates. The JDK validates the chain. The name is checked here, because the
-/// JDK's HTTP client cannot expect a name other than the host that it connects to.
+/// Verifies server certificates. The JDK validates the chain. Apache HttpClient's verifier checks
+/// the name, because the JDK's HTTP client cannot expect a name other than the host that it
+/// connects to.
 final class ServerVerifier extends X509ExtendedTrustManager {
-  private static final Integer DNS_NAME = 2;
-  private static final Integer IP_ADDRESS = 7;
 
   private final Tls tls;
   private final X509TrustManager chains;
@@ -95,24 +95,15 @@ final class ServerVerifier extends X509ExtendedTrustManager {
 
   private static void requireName(X509Certificate certificate, String expected)
       throws CertificateException {
-    Collection<List<?>> names =
-        Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
-    if (names.stream().noneMatch(name -> matches(name.get(0), name.get(1).toString(), expected))) {
+    try {
+      new DefaultHostnameVerifier().verify(expected, certificate);
+    } catch (SSLException e) {
+      Collection<List<?>> names =
+          Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
       throw new CertificateException(
           "the server certificate is for %s, not for %s: set 'server-name' in 'tls'"
-              .formatted(names.stream().map(name -> name.get(1)).toList(), expected));
-    }
-  }
-
-  /// Matches a subject alternative name. A wildcard stands for the first label (RFC 9525).
-  private static boolean matches(Object type, String name, String expected) {
-    try {
-      InetAddress address = InetAddress.ofLiteral(expected);
-      return type.equals(IP_ADDRESS) && address.equals(InetAddress.ofLiteral(name));
-    } catch (IllegalArgumentException _) {
-      return type.equals(DNS_NAME)
-          && (name.equalsIgnoreCase(expected)
-              || name.equalsIgnoreCase(expected.replaceFirst("^[^.]+\\.", "*.")));
+              .formatted(names.stream().map(name -> name.get(1)).toList(), expected),
+          e);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.labrys.cluster.host;
 
 import dev.labrys.cluster.config.Durations;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Runs a program to completion, within a timeout.
 ///
@@ -82,6 +84,15 @@ public final class ExternalCommand {
     builder.environment().remove(WEBHOOK_VARIABLE);
     builder.environment().put(RunTag.VARIABLE, RunTag.next().text());
     return builder;
+  }
+
+  /// Returns the executable of that name on the `PATH`, if there is one.
+  public static Optional<Path> find(String program) {
+    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
+        .filter(folder -> !folder.isEmpty())
+        .map(folder -> Path.of(folder, program).toAbsolutePath())
+        .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+        .findFirst();
   }
 
   /// Runs a program with the defaults, and returns its [output][#output].

@@ -1,210 +1,233 @@
 package dev.labrys.cluster.host;
 
 import dev.labrys.cluster.Address;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpRequestEncoder;
+import io.netty.util.ReferenceCountUtil;
+import io.netty.util.concurrent.Future;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// An HTTP forward proxy for one server, which maps the host of each request to an address. This
 /// lets servers that must share peer URLs use a separate link for each pair.
 ///
-/// Each connection carries one request head, after which bytes are relayed in both directions.
+/// Each connection carries one request, whose response is relayed as it arrives.
 public final class ForwardProxy implements Closeable {
-  private static final int MAX_HEAD_BYTES = 1 << 15;
-
-  /// How long to wait for a request, and for the response after the server has closed its side.
-  /// During a partition no response arrives, and servers keep retrying.
+  /// How long to wait for the response after the server has closed its side. During a partition no
+  /// response arrives, and servers keep retrying.
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Duration ACCEPT_BACKOFF = Duration.ofMillis(10);
+  private static final Pattern URL = Pattern.compile("http://([^/ :]+)(?::\\d+)?(/\\S*)?");
 
-  private static final Pattern REQUEST =
-      Pattern.compile("([A-Z]+) http://([^/ :]+)(?::\\d+)?(/\\S*)? (HTTP/1\\.1)\\r\\n");
-  private static final Pattern CONNECTION =
-      Pattern.compile("(?im)^(proxy-)?connection:[^\\r\\n]*\\r\\n");
-
-  private final ServerSocket listener;
+  private final EventLoopGroup loop =
+      new MultiThreadIoEventLoopGroup(
+          1,
+          Thread.ofPlatform().daemon().name("forward-proxy").factory(),
+          NioIoHandler.newFactory());
+  private final AtomicInteger connections = new AtomicInteger();
   private final Function<String, Optional<Address>> route;
-  private final InetAddress server;
   private final Duration timeout;
-  private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-
-  private ForwardProxy(
-      ServerSocket listener,
-      InetAddress server,
-      Function<String, Optional<Address>> route,
-      Duration timeout) {
-    this.listener = listener;
-    this.server = server;
-    this.route = route;
-    this.timeout = timeout;
-  }
+  private final Address address;
 
   /// Opens a proxy.
   ///
   /// @param host the address at which the server reaches this machine
   /// @param server the address of the server, from which alone connections are accepted
   /// @param route returns the address for a host, or empty if it is unknown
-  public static ForwardProxy open(
-      String host, String server, Function<String, Optional<Address>> route) throws IOException {
-    return open(host, server, route, TIMEOUT);
+  public ForwardProxy(String host, String server, Function<String, Optional<Address>> route)
+      throws IOException {
+    this(host, server, route, TIMEOUT);
   }
 
-  /// Opens a proxy.
-  ///
-  /// @param timeout how long to wait for the response after the server has closed its side
-  static ForwardProxy open(
+  ForwardProxy(
       String host, String server, Function<String, Optional<Address>> route, Duration timeout)
       throws IOException {
-    ServerSocket listener = new ServerSocket(0, 0, InetAddress.getByName(host));
-    ForwardProxy proxy = new ForwardProxy(listener, InetAddress.getByName(server), route, timeout);
-    Thread.ofPlatform().daemon().name("forward-proxy").start(proxy::accept);
-    return proxy;
+    this.route = route;
+    this.timeout = timeout;
+    InetAddress sender = InetAddress.getByName(server);
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(loop)
+            .channel(NioServerSocketChannel.class)
+            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+            .childHandler(
+                new ChannelInitializer<SocketChannel>() {
+                  @Override
+                  protected void initChannel(SocketChannel channel) {
+                    if (channel.remoteAddress().getAddress().equals(sender)) {
+                      connections.incrementAndGet();
+                      channel
+                          .pipeline()
+                          .addLast(new HttpRequestDecoder(), new Requests(), new Closer());
+                    } else {
+                      ChannelFuture _ = channel.close();
+                    }
+                  }
+                })
+            .bind(host, 0)
+            .awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      close();
+      throw new IOException("a proxy can't listen on " + host, bound.cause());
+    }
+    InetSocketAddress local = (InetSocketAddress) bound.channel().localAddress();
+    this.address = new Address(local.getAddress().getHostAddress(), local.getPort());
   }
 
   /// Returns the address on which the proxy listens.
   public Address address() {
-    return new Address(listener.getInetAddress().getHostAddress(), listener.getLocalPort());
+    return address;
   }
 
-  /// Returns the number of open connections, to the server and to its peers.
+  /// Returns the number of open connections from the server.
   int connections() {
-    return open.size();
-  }
-
-  private void accept() {
-    while (!listener.isClosed()) {
-      try {
-        Socket accepted = listener.accept();
-        if (accepted.getInetAddress().equals(server)) {
-          Thread.ofPlatform().daemon().name("forward-proxy").start(() -> serve(accepted));
-        } else {
-          accepted.close();
-        }
-      } catch (IOException _) {
-        // The connection was closed before it was accepted, or there is no free descriptor.
-        Await.sleep(ACCEPT_BACKOFF);
-      }
-    }
-  }
-
-  private void serve(Socket server) {
-    try (server;
-        Socket peer = new Socket()) {
-      open.add(server);
-      open.add(peer);
-      InputStream in = server.getInputStream();
-      server.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
-      Optional<Request> request = Request.read(in);
-      server.setSoTimeout(0);
-      Optional<Address> target = request.map(Request::host).flatMap(route);
-      if (target.isEmpty()) {
-        return;
-      }
-      peer.setTcpNoDelay(true);
-      server.setTcpNoDelay(true);
-      peer.connect(new InetSocketAddress(target.get().host(), target.get().port()));
-      peer.getOutputStream()
-          .write(request.orElseThrow().head().getBytes(StandardCharsets.ISO_8859_1));
-      CountDownLatch responded = new CountDownLatch(1);
-      Thread sender =
-          Thread.ofPlatform().daemon().start(() -> forwardRequest(server, in, peer, responded));
-      copy(peer, peer.getInputStream(), server);
-      responded.countDown();
-      sender.join();
-    } catch (IOException _) {
-      // Either side may close at any time, which closes the other connection too.
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    } finally {
-      open.remove(server);
-      open.removeIf(Socket::isClosed);
-    }
-  }
-
-  private void forwardRequest(
-      Socket server, InputStream in, Socket peer, CountDownLatch responded) {
-    copy(server, in, peer);
-    try {
-      if (!responded.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-        close(peer);
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /// Copies bytes from `from` to `to` until end of stream, then shuts down the output. An error
-  /// closes both sockets.
-  private static void copy(Socket from, InputStream in, Socket to) {
-    try {
-      in.transferTo(to.getOutputStream());
-      to.shutdownOutput();
-    } catch (IOException _) {
-      close(from);
-      close(to);
-    }
-  }
-
-  private static void close(Socket socket) {
-    try {
-      socket.close();
-    } catch (IOException _) {
-      // Already closed.
-    }
+    return connections.get();
   }
 
   /// Closes all connections.
   @Override
-  public void close() throws IOException {
-    listener.close();
-    open.forEach(ForwardProxy::close);
+  public void close() {
+    loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
   }
 
-  /// A request head, rewritten for the destination server.
-  ///
-  /// @param head includes `Connection: close`, because the next request may be for another host
-  private record Request(String host, String head) {
+  /// Forwards what the server sends on one connection.
+  private final class Requests extends ChannelInboundHandlerAdapter {
+    private @Nullable ChannelFuture peer;
 
-    /// Reads a request head. Returns empty at end of stream or if it is malformed.
-    static Optional<Request> read(InputStream in) throws IOException {
-      StringBuilder head = new StringBuilder();
-      while (head.length() < MAX_HEAD_BYTES && !isEndOfHead(head)) {
-        int octet = in.read();
-        if (octet < 0) {
-          return Optional.empty();
-        }
-        head.append((char) octet);
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object part) {
+      if (peer == null && part instanceof HttpRequest head && head.decoderResult().isSuccess()) {
+        peer = connect(context.channel(), head);
       }
-      Matcher request = REQUEST.matcher(head);
-      if (!isEndOfHead(head) || !request.lookingAt()) {
-        return Optional.empty();
+      if (peer == null) {
+        ReferenceCountUtil.release(part);
+        ChannelFuture _ = context.close();
+      } else {
+        whenConnected(channel -> forward(context.channel(), part, channel));
       }
-      String path = Optional.ofNullable(request.group(3)).orElse("/");
-      String fields = CONNECTION.matcher(head.substring(request.end())).replaceAll("");
-      String origin =
-          "%s %s %s\r\nConnection: close\r\n%s"
-              .formatted(request.group(1), path, request.group(4), fields);
-      return Optional.of(new Request(request.group(2), origin));
     }
 
-    private static boolean isEndOfHead(StringBuilder head) {
-      int length = head.length();
-      return length >= 4 && head.substring(length - 4).equals("\r\n\r\n");
+    /// Rewrites the request for its destination, and connects there; null if that is unknown.
+    private @Nullable ChannelFuture connect(Channel server, HttpRequest head) {
+      Matcher url = URL.matcher(head.uri());
+      Optional<Address> target = url.matches() ? route.apply(url.group(1)) : Optional.empty();
+      if (target.isEmpty()) {
+        return null;
+      }
+      head.setUri(url.group(2) == null ? "/" : url.group(2));
+      // The next request may be for another host.
+      head.headers()
+          .remove("Proxy-Connection")
+          .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+      ChannelFuture connected =
+          new Bootstrap()
+              .group(loop)
+              .channel(NioSocketChannel.class)
+              .handler(
+                  new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                      channel
+                          .pipeline()
+                          .addLast(
+                              new HttpRequestEncoder(),
+                              new ChannelInboundHandlerAdapter() {
+                                @Override
+                                public void channelRead(
+                                    ChannelHandlerContext context, Object bytes) {
+                                  forward(channel, bytes, server);
+                                }
+                              },
+                              new Closer());
+                    }
+                  })
+              .connect(target.get().host(), target.get().port());
+      ChannelFuture _ =
+          connected
+              .channel()
+              .closeFuture()
+              .addListener(_ ->
+                  server
+                      .writeAndFlush(Unpooled.EMPTY_BUFFER)
+                      .addListener(ChannelFutureListener.CLOSE));
+      return connected;
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+      if (event instanceof ChannelInputShutdownEvent) {
+        whenConnected(channel -> {
+          ChannelFuture _ =
+              channel
+                  .writeAndFlush(Unpooled.EMPTY_BUFFER)
+                  .addListener(_ -> channel.shutdownOutput());
+        });
+        Future<?> _ =
+            context
+                .executor()
+                .schedule(
+                    () -> context.close(),
+                    peer == null ? 0 : timeout.toNanos(),
+                    TimeUnit.NANOSECONDS);
+      }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+      connections.decrementAndGet();
+      whenConnected(SocketChannel::close);
+    }
+
+    private void whenConnected(Consumer<SocketChannel> action) {
+      if (peer != null) {
+        SocketChannel channel = (SocketChannel) peer.channel();
+        ChannelFuture _ = peer.addListener(_ -> action.accept(channel));
+      }
+    }
+  }
+
+  /// Writes `data`, and stops reading until it has been sent, so that a cut link slows the sender.
+  private static void forward(Channel from, Object data, Channel to) {
+    from.config().setAutoRead(false);
+    ChannelFuture _ = to.writeAndFlush(data).addListener(_ -> from.config().setAutoRead(true));
+  }
+
+  /// Closes a connection after an error, such as a reset.
+  private static final class Closer extends ChannelInboundHandlerAdapter {
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      ChannelFuture _ = context.close();
     }
   }
 }

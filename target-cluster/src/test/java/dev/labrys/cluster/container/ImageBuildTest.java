@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.api.model.ContainerConfig;
+import dev.labrys.cluster.ImageRecipe;
+import dev.labrys.cluster.host.ExternalCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,5 +76,16 @@ final class ImageBuildTest {
     String base = new ImageBuild(engine).base();
 
     assertThat(base.equals(ImageBuild.LOCAL_BASE) || engine.hasImage(base)).isTrue();
+  }
+
+  @Test
+  void buildsADockerfileThatNeedsBuildKit(@TempDir Path folder) throws IOException {
+    Path dockerfile =
+        Files.writeString(
+            folder.resolve("Dockerfile"), "FROM scratch\nCOPY --chmod=755 Dockerfile /\n");
+
+    Image image = new ImageBuild(Engine.find()).ensure(new ImageRecipe.Dockerfile(dockerfile));
+
+    assertThat(ExternalCommand.run("docker", "image", "rm", image.name())).contains("Untagged");
   }
 }

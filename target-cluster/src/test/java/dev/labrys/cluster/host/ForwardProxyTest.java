@@ -22,7 +22,7 @@ final class ForwardProxyTest {
 
   private static ForwardProxy to(ServerSocket peer, Duration timeout) throws IOException {
     Address address = new Address(LOOPBACK.getHostAddress(), peer.getLocalPort());
-    return ForwardProxy.open(address.host(), address.host(), _ -> Optional.of(address), timeout);
+    return new ForwardProxy(address.host(), address.host(), _ -> Optional.of(address), timeout);
   }
 
   /// Reads the whole request, but not the EOF after it.
@@ -75,7 +75,7 @@ final class ForwardProxyTest {
   @Test
   void refusesConnectionsFromOtherAddresses() throws IOException {
     try (ForwardProxy proxy =
-            ForwardProxy.open(LOOPBACK.getHostAddress(), "192.0.2.1", _ -> Optional.empty());
+            new ForwardProxy(LOOPBACK.getHostAddress(), "192.0.2.1", _ -> Optional.empty());
         Socket stranger = new Socket(LOOPBACK, proxy.address().port())) {
       assertThat(stranger.getInputStream().read()).isEqualTo(-1);
       assertThat(proxy.connections()).isZero();

@@ -29,7 +29,7 @@ import dev.labrys.harness.suite.results.ResultsFolder;
 import dev.labrys.harness.suite.results.Scope;
 import dev.labrys.harness.systemfile.Stub;
 import dev.labrys.harness.systemfile.SystemUnderTest;
-import dev.labrys.harness.systemfile.TestSettings;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.Seed;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.simulator.api.NotSimulatedException;

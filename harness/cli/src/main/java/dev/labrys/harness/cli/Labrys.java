@@ -7,7 +7,6 @@ import dev.labrys.harness.cli.history.CheckCommand;
 import dev.labrys.harness.cli.history.ConvertCommand;
 import dev.labrys.harness.cli.machine.CleanCommand;
 import dev.labrys.harness.cli.machine.DoctorCommand;
-import dev.labrys.harness.cli.machine.ToxiproxyCommand;
 import dev.labrys.harness.cli.output.VerboseOption;
 import dev.labrys.harness.cli.run.CheckSystemCommand;
 import dev.labrys.harness.cli.run.HuntCommand;
@@ -261,7 +260,6 @@ public final class Labrys {
         () ->
             new CommandLine(new ReproCommand())
                 .addSubcommand(new SleepStallCommand(terminal, drivers)));
-    commands.put("toxiproxy", () -> new ToxiproxyCommand(terminal));
     commands.put(
         "systems",
         () ->

@@ -46,7 +46,8 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
       """;
 
   static final String TRACED_FAULT_COUNTS =
-      "1 clock-drift, 1 clock-jump, 1 clock-strobe, 1 disk-error, 1 disk-slow, 1 disk-stall, 1 stall-timers";
+      "1 clock-drift, 1 clock-jump, 1 clock-strobe, 1 disk-error, 1 disk-slow, 1 disk-stall, 1"
+          + " stall-timers";
 
   /// Starts hosts whose services run the given commands.
   static Hosts start(Path folder, Service service) throws IOException {

@@ -39,16 +39,7 @@ final class LabrysTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "run",
-        "check",
-        "convert",
-        "hunt",
-        "clean",
-        "shrink",
-        "suite",
-        "systems",
-        "doctor",
-        "toxiproxy"
+        "run", "check", "convert", "hunt", "clean", "shrink", "suite", "systems", "doctor"
       })
   void everyCommandHasHelp(String command) {
     CommandLineResult result = CommandLineResult.in(HERE, command, "--help");
@@ -68,7 +59,11 @@ final class LabrysTest {
   void groupsRunOptions() {
     assertThat(CommandLineResult.in(HERE, "run", "--help").out())
         .containsSubsequence(
-            "--faults", "Cluster:", "--deploy", "Workload and bound:", "--workload",
+            "--faults",
+            "Cluster:",
+            "--deploy",
+            "Workload and bound:",
+            "--workload",
             "Seed and output:",
             "--seed",
             "Exit codes:",

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.testcontainers.images.builder.ImageFromDockerfile;
 
 /// Tests complete runs through Shopify's Toxiproxy. A statically linked `toxiproxy-server` must be
 /// on the `PATH`.
@@ -122,20 +121,18 @@ final class ShopifyToxiproxyTest {
   private void runThroughAContainer(Variant variant, String deployment, String direction)
       throws IOException {
     Engine engine = Engine.find();
-    String image =
-        new ImageFromDockerfile("localhost/labrys-toxiproxy:test", false)
-            .withFileFromPath(
-                "server", Path.of(processes.getFirst().info().command().orElseThrow()))
-            .withFileFromString(
-                "Dockerfile", "FROM scratch\nCOPY server /\nENTRYPOINT [\"/server\"]\n")
-            .get();
-    String cluster = "--nodes 3 --deploy %s --links toxiproxy:%s ".formatted(deployment, image);
+    // It is the default for containers.
+    String cluster =
+        deployment.equals("containers")
+            ? "--nodes 3 --deploy containers "
+            : "--nodes 3 --links toxiproxy ";
 
     CommandLineResult result = run(direction, cluster + variant.options);
     assertVerdict(variant, result);
     assertThat(result.out())
         .containsPattern("faults +verified: \\d isolate")
-        .contains("invariants checked: Election Safety");
+        .contains(
+            "invariants checked: Election Safety", "the links passed through Shopify's Toxiproxy");
 
     assertThat(RunStore.list(folder.resolve("runs")))
         .singleElement()
@@ -143,6 +140,18 @@ final class ShopifyToxiproxyTest {
             run -> assertThat(RunSignature.covers(run, run.readExperiment().cluster())).isTrue());
     assertThat(new ContainerLeftovers(engine).find(CleanupScope.ALL))
         .noneMatch(name -> name.contains("toxiproxy"));
+  }
+
+  @Test
+  @ResourceLock("container engine")
+  void containersUseTheEmbeddedProxyForFaultsOfMessages() throws IOException {
+    Files.writeString(folder.resolve("plan.yaml"), "1s..3s unreliable:target=all");
+
+    assertThat(
+            CommandLineResult.in(
+                    folder, "run --deploy containers -n 3 -r 40 -f plan.yaml -v".split(" ", -1))
+                .out())
+        .contains("1 unreliable", "the links passed through the embedded proxy, because");
   }
 
   /// Hunts draw their faults from the same list, before the container is started.

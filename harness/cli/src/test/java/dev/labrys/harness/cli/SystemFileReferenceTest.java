@@ -8,7 +8,7 @@ import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.systemfile.Field;
 import dev.labrys.harness.systemfile.FieldType;
 import dev.labrys.harness.systemfile.Placeholder;
-import dev.labrys.harness.systemfile.TestSetting;
+import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.history.record.Tolerance;
 import java.io.IOException;
 import java.time.Duration;

@@ -70,8 +70,7 @@ record ContainerDriver(ClusterPlan plan, Workspace workspace) implements RealDri
     ClusterOptions options =
         ClusterOptions.of(folder.nodes(), plan.nodeNames()).providing(NodeProvision.forAll(needs));
     return StartedCluster.start(
-        plan,
-        seed,
+        RunLinks.forContainers(plan, seed, needs),
         program,
         identities.stream().reduce((first, second) -> first + " and " + second),
         links ->

@@ -104,7 +104,7 @@ record HostsDriver(ClusterPlan plan, Workspace workspace, HostPool pool) impleme
       senders.addAll(
           List.of(InetAddress.getByName(host.address()), InetAddress.getByName(host.runner())));
     }
-    return RunLinks.embedded(plan.tested().framing(), seed, Optional.of(senders));
+    return RunLinks.embedded(plan.tested().framing(), seed, senders::contains);
   }
 
   private Program program() {

@@ -284,6 +284,7 @@ final class RealRun {
       recorder.record(new Entry.Origin(origin, System.currentTimeMillis()));
       recording = Optional.of(recorder);
       recordConfiguration(recorder, version);
+      started.linkRemark().map(Entry.Remark::new).ifPresent(recorder::record);
       stopAtInvalidStatus(recorder);
       boolean expectsEvents = expectsEvents(started, recorder);
       try (RealTimeline timeline = new RealTimeline(origin, bug::set);

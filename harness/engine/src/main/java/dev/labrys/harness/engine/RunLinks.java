@@ -10,19 +10,29 @@ import dev.labrys.cluster.machine.KernelLinks;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.LinkPlan;
 import dev.labrys.history.Seed;
-import dev.labrys.nemesis.links.LinkProxies;
-import dev.labrys.nemesis.toxiproxy.Toxiproxy;
+import dev.labrys.nemesis.links.ToxiproxyLinks;
+import dev.labrys.nemesis.proxy.EmbeddedProxies;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
-/// The network links of a run and the proxy server that provides them.
+/// The network links of a run, and the server that provides them.
 ///
 /// @param proxyServer the server, which is closed after the links
-public record RunLinks(Links links, Closeable proxyServer) implements Closeable {
+/// @param remark says which kind of proxy was chosen, if Labrys had a choice
+public record RunLinks(Links links, Closeable proxyServer, Optional<String> remark)
+    implements Closeable {
+  /// Why Shopify's Toxiproxy could not be started. Later runs of this process don't wait for it
+  /// again.
+  private static volatile Optional<String> toxiproxyProblem = Optional.empty();
+
+  RunLinks(Links links, Closeable proxyServer) {
+    this(links, proxyServer, Optional.empty());
+  }
 
   /// Opens the links.
   ///
@@ -31,12 +41,43 @@ public record RunLinks(Links links, Closeable proxyServer) implements Closeable 
   public static RunLinks open(LinkPlan plan, Optional<String> framing, Seed seed)
       throws IOException {
     return switch (plan) {
-      case LinkPlan.Embedded _ -> embedded(framing, seed, Optional.empty());
-      case LinkPlan.Contained(String image) -> contained(image, framing);
+      case LinkPlan.Automatic _, LinkPlan.Embedded _ -> embedded(framing, seed, _ -> true);
+      case LinkPlan.Contained(String image) -> contained(image);
       case LinkPlan.Kernel _ -> new RunLinks(KernelLinks.begin(), () -> {});
-      case LinkPlan.Server(Address api) ->
-          new RunLinks(withFraming(framing, LinkProxies.shared(api)), () -> {});
+      case LinkPlan.Server(Address api) -> new RunLinks(ToxiproxyLinks.shared(api), () -> {});
     };
+  }
+
+  /// Opens the links of nodes in containers. By default, they pass through Shopify's Toxiproxy.
+  ///
+  /// @param needs what the faults of the run need
+  static RunLinks forContainers(ClusterPlan plan, Seed seed, Set<Capability> needs)
+      throws IOException {
+    Optional<String> framing = plan.tested().framing();
+    if (!(plan.links() instanceof LinkPlan.Automatic)) {
+      return open(plan.links(), framing, seed);
+    }
+    Optional<String> obstacle =
+        framing.isPresent() && needs.contains(Capability.DROP_MESSAGES)
+            ? Optional.of("can't act on whole messages")
+            : toxiproxyProblem;
+    if (obstacle.isEmpty()) {
+      try {
+        return contained(ToxiproxyContainer.IMAGE);
+      } catch (IOException e) {
+        obstacle =
+            Optional.of(
+                "could not be started: "
+                    + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+        toxiproxyProblem = obstacle;
+      }
+    }
+    return new RunLinks(
+        new EmbeddedProxies(framing, seed, _ -> true),
+        () -> {},
+        Optional.of(
+            "the links passed through the embedded proxy, because Shopify's Toxiproxy "
+                + obstacle.get()));
   }
 
   /// Predicts the capabilities of `nodes` with the links of `plan`.
@@ -54,39 +95,31 @@ public record RunLinks(Links links, Closeable proxyServer) implements Closeable 
     boolean isContained = plan.links() instanceof LinkPlan.Contained;
     try (RunLinks opened =
         open(
-            isContained ? LinkPlan.EMBEDDED : plan.links(), plan.tested().framing(), new Seed(0))) {
+            isContained ? new LinkPlan.Embedded() : plan.links(),
+            plan.tested().framing(),
+            new Seed(0))) {
       return isContained
           ? opened
               .links()
               .add(nodes)
-              .without(Capability.DROP_MESSAGES, LinkProxies.NO_MESSAGE_FAULTS)
+              .without(Capability.DROP_MESSAGES, ToxiproxyLinks.NO_MESSAGE_FAULTS)
           : withProxies.apply(nodes, opened.links());
     }
   }
 
-  /// @param senders the only other machines that may connect to the proxies, if they listen beyond
+  /// @param isAccepted whether another machine may connect to the proxies, if they listen beyond
   ///   this one
-  static RunLinks embedded(Optional<String> framing, Seed seed, Optional<Set<InetAddress>> senders)
-      throws IOException {
-    Toxiproxy proxies = Toxiproxy.start(name -> seed.stream("proxies " + name));
-    senders.ifPresent(proxies::acceptOnly);
-    try {
-      return new RunLinks(withFraming(framing, LinkProxies.in(proxies, "run")), proxies::close);
-    } catch (IOException | RuntimeException e) {
-      proxies.close();
-      throw e;
-    }
+  static RunLinks embedded(Optional<String> framing, Seed seed, Predicate<InetAddress> isAccepted) {
+    return new RunLinks(new EmbeddedProxies(framing, seed, isAccepted), () -> {});
   }
 
-  private static LinkProxies withFraming(Optional<String> framing, LinkProxies links)
-      throws IOException {
-    return framing.isPresent() ? links.withFraming(framing.get()) : links;
-  }
-
-  private static RunLinks contained(String image, Optional<String> framing) throws IOException {
+  private static RunLinks contained(String image) throws IOException {
     ToxiproxyContainer server = ToxiproxyContainer.start(Engine.find(), image);
     try {
-      return new RunLinks(withFraming(framing, LinkProxies.shared(server.api())), server);
+      return new RunLinks(
+          ToxiproxyLinks.shared(server.api()),
+          server,
+          Optional.of("the links passed through Shopify's Toxiproxy"));
     } catch (IOException | RuntimeException e) {
       server.close();
       throw e;

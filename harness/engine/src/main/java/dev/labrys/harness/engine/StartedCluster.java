@@ -43,6 +43,8 @@ public final class StartedCluster implements AutoCloseable {
   /// Identifies the image of the nodes, if they run in one.
   private final Optional<String> image;
 
+  private Optional<String> linkRemark = Optional.empty();
+
   StartedCluster(Closeable removal, Program program, Cluster cluster, Optional<String> image) {
     this.removal = removal;
     this.program = program;
@@ -79,20 +81,28 @@ public final class StartedCluster implements AutoCloseable {
         BestEffort.closeAfter(e, cluster::close);
         throw e;
       }
-      return new StartedCluster(
-          () -> {
-            try (links) {
-              cluster.close();
-            }
-          },
-          program,
-          cluster,
-          image);
+      StartedCluster started =
+          new StartedCluster(
+              () -> {
+                try (links) {
+                  cluster.close();
+                }
+              },
+              program,
+              cluster,
+              image);
+      started.linkRemark = links.remark();
+      return started;
     } catch (IOException | RuntimeException e) {
       BestEffort.closeAfter(e, closer(program));
       BestEffort.closeAfter(e, links);
       throw e;
     }
+  }
+
+  /// Returns [RunLinks#remark].
+  Optional<String> linkRemark() {
+    return linkRemark;
   }
 
   /// Performs the setup steps of a system whose nodes are up.

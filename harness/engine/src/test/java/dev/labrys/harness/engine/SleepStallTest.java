@@ -9,7 +9,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.Experiment.NemesisPlan;
-import dev.labrys.harness.systemfile.TestSettings;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.nemesis.liveness.SleepStall;
 import java.io.IOException;
 import java.time.Duration;

@@ -23,12 +23,10 @@ import dev.labrys.harness.engine.spec.ExperimentFile;
 import dev.labrys.harness.engine.spec.LinkPlan;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.report.RunReport;
-import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.links.ProxyLeftovers;
-import dev.labrys.nemesis.toxiproxy.ToxiproxyOptions;
-import dev.labrys.nemesis.toxiproxy.ToxiproxyServer;
+import dev.labrys.nemesis.links.ShopifyToxiproxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,7 +55,7 @@ final class ProcessRunTest {
   @TempDir private Path folder;
 
   private static Experiment experiment(String workload, Duration time, String... settings) {
-    return experiment(workload, time, LinkPlan.EMBEDDED, settings);
+    return experiment(workload, time, LinkPlan.AUTOMATIC, settings);
   }
 
   private static Experiment experiment(
@@ -226,8 +224,7 @@ final class ProcessRunTest {
   @Test
   @Tag("night-clusters")
   void healsAndCleansUpExternalToxiproxy() throws IOException {
-    try (ToxiproxyServer server =
-        ToxiproxyServer.start(ToxiproxyOptions.anywhere(new Seed(1)::stream))) {
+    try (ShopifyToxiproxy server = ShopifyToxiproxy.start()) {
       LinkPlan.Server links = LinkPlan.Server.of(server.url());
       Experiment experiment = experiment("register", Duration.ofSeconds(15), links);
       RunFolder made = make(experiment);
@@ -287,8 +284,7 @@ final class ProcessRunTest {
   @Test
   @Tag("night-clusters")
   void runOfKilledRunnerIsCheckedAndLeavesNothingBehind() throws IOException, InterruptedException {
-    try (ToxiproxyServer server =
-        ToxiproxyServer.start(ToxiproxyOptions.anywhere(new Seed(1)::stream))) {
+    try (ShopifyToxiproxy server = ShopifyToxiproxy.start()) {
       LinkPlan.Server links = LinkPlan.Server.of(server.url());
       judgeKilled(links);
       ProxyLeftovers proxies = new ProxyLeftovers(links.api());

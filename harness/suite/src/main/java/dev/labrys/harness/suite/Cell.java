@@ -8,7 +8,7 @@ import dev.labrys.harness.search.campaign.Goal;
 import dev.labrys.harness.search.campaign.Survival;
 import dev.labrys.harness.suite.results.Part;
 import dev.labrys.harness.systemfile.Control;
-import dev.labrys.harness.systemfile.TestSettings;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.liveness.GrayFailure;

@@ -18,7 +18,7 @@ import dev.labrys.harness.search.campaign.Shard;
 import dev.labrys.harness.suite.results.Origin;
 import dev.labrys.harness.suite.results.Part;
 import dev.labrys.harness.systemfile.Control;
-import dev.labrys.harness.systemfile.TestSettings;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultKind;

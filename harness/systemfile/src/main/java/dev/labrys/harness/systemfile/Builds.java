@@ -3,6 +3,7 @@ package dev.labrys.harness.systemfile;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.host.BuildCache;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.harness.systemfile.artifacts.BuildMode;
@@ -426,7 +427,7 @@ final class Builds implements AutoCloseable {
   private static String timestamps(Preparation preparation) {
     return Stream.concat(
             preparation.programs().keySet().stream()
-                .flatMap(name -> Preparation.find(name).stream()),
+                .flatMap(name -> ExternalCommand.find(name).stream()),
             JavaCode.runnerClassPath().filter(_ -> preparation.uses("labrys-classpath")))
         .map(file -> file + "@" + file.toFile().lastModified())
         .collect(Collectors.joining(" "));

@@ -16,6 +16,8 @@ import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.credentials.Credentials;
+import dev.labrys.harness.systemfile.settings.TestSetting;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Tolerance;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -9,6 +9,7 @@ import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.harness.systemfile.access.HttpProxies;
 import dev.labrys.harness.systemfile.artifacts.Commands;
 import java.io.File;
@@ -100,7 +101,7 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
   private Path existing(String version) {
     String program =
         version.equals(Releases.INSTALLED) ? file.operator().program().orElseThrow() : version;
-    return Preparation.find(program)
+    return ExternalCommand.find(program)
         .filter(Files::isRegularFile)
         .orElseThrow(() ->
             new SystemMissingException(
@@ -325,7 +326,7 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
     List<Path> programs = new ArrayList<>();
     for (Release release : releases().all()) {
       Map<String, List<String>> values = values(release);
-      Preparation.find(
+      ExternalCommand.find(
               values.getOrDefault(PROGRAM, file.start().orElseThrow().fill(values)).getFirst())
           .ifPresent(programs::add);
     }

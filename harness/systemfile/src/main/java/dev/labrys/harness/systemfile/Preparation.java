@@ -1,9 +1,9 @@
 package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.SystemMissingException;
+import dev.labrys.cluster.host.ExternalCommand;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -53,7 +53,7 @@ record Preparation(
   /// @throws SystemMissingException with installation instructions if one is missing
   void requirePrograms(String system) {
     programs.forEach((program, hint) -> {
-      if (find(program).isEmpty()) {
+      if (ExternalCommand.find(program).isEmpty()) {
         throw new SystemMissingException(
             "%s needs the program '%s', which is not on the PATH: %s"
                 .formatted(system, program, hint));
@@ -70,20 +70,13 @@ record Preparation(
         .toList();
   }
 
-  static Optional<Path> find(String program) {
-    return searchPath().stream()
-        .map(folder -> folder.resolve(program))
-        .filter(Files::isExecutable)
-        .findFirst();
-  }
-
   /// Returns the folders in which `program` and the required programs are installed, such as
   /// `/opt/store` for `/opt/store/bin/store`.
   Set<Path> installations(String program) throws IOException {
     Set<Path> folders = new TreeSet<>();
     for (Path file :
         Stream.concat(Stream.of(program), programs.keySet().stream())
-            .flatMap(name -> find(name).stream())
+            .flatMap(name -> ExternalCommand.find(name).stream())
             .toList()) {
       for (Path path : List.of(file.normalize(), file.toRealPath())) {
         folders.add(installationOf(path));

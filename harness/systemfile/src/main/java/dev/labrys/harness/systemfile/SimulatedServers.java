@@ -9,6 +9,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.VariedSetting;
+import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.UserCache;
 import dev.labrys.cluster.keyvalue.line.Dialer;
 import dev.labrys.cluster.keyvalue.line.SocketDialer;
@@ -171,7 +172,7 @@ record SimulatedServers(
                 .map(command -> command.words().getFirst()));
     Set<Path> folders =
         needed
-            .flatMap(name -> Preparation.find(name).stream())
+            .flatMap(name -> ExternalCommand.find(name).stream())
             .map(program -> program.resolveSibling(""))
             .collect(Collectors.toSet());
     // The order of the user's PATH decides which of two programs with one name runs.

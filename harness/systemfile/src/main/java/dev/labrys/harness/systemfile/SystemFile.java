@@ -12,6 +12,8 @@ import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.sql.SqlMapping;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
+import dev.labrys.harness.systemfile.settings.TestSetting;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Milestone;
 import dev.labrys.simulator.api.SimulatedSystem;
 import dev.labrys.simulator.jvm.JavaCommand;
@@ -219,7 +221,7 @@ final class SystemFile {
 
   private static String defaultWorkload(Operations operations) {
     return operations.hasKeyValue()
-        ? SystemUnderTest.DEFAULT_WORKLOAD
+        ? TestSetting.WORKLOAD.defaultValue().orElseThrow()
         : operations.models().getFirst();
   }
 

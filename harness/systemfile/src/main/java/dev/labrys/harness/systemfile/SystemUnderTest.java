@@ -17,6 +17,7 @@ import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.membership.Rejoins;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Tolerance;
 import dev.labrys.history.record.Topology;
 import dev.labrys.simulator.api.InProcessFactory;
@@ -66,7 +67,6 @@ public record SystemUnderTest(
   /// The name of the system that is tested by default.
   public static final String DEFAULT = "labrys-raft";
 
-  public static final String DEFAULT_WORKLOAD = "mixed";
   public static final String DEFAULT_FAULTS = "partition,latency,kill,pause";
 
   /// Returns the text by which [Systems#named] finds this system from any working directory.

@@ -21,8 +21,7 @@ import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.NodeState;
-import dev.labrys.nemesis.links.LinkProxies;
-import dev.labrys.nemesis.toxiproxy.Toxiproxy;
+import dev.labrys.nemesis.proxy.EmbeddedProxies;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -54,8 +53,7 @@ final class EtcdInContainersTest {
     Engine engine = Engine.find();
     Image image = new ImageBuild(engine).ensure(recipe);
     String run;
-    try (Toxiproxy proxies = Toxiproxy.start(new Seed(1)::stream);
-        LinkProxies links = LinkProxies.in(proxies, "test");
+    try (EmbeddedProxies links = new EmbeddedProxies(Optional.empty(), new Seed(1), _ -> true);
         DescribedProgram etcd = Servers.program(workspace, Deployment.CONTAINERS);
         ContainerCluster cluster =
             ContainerCluster.start(

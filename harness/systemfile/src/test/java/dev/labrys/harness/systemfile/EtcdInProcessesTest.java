@@ -12,12 +12,12 @@ import dev.labrys.cluster.process.ProcessOptions;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
-import dev.labrys.nemesis.links.LinkProxies;
-import dev.labrys.nemesis.toxiproxy.Toxiproxy;
+import dev.labrys.nemesis.proxy.EmbeddedProxies;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,8 +33,7 @@ final class EtcdInProcessesTest {
 
   @AutoClose private final Workspace workspace = new Workspace();
   @TempDir private Path folder;
-  private Toxiproxy proxies;
-  private LinkProxies links;
+  private EmbeddedProxies links;
   private DescribedProgram etcd;
   private ProcessCluster cluster;
   private Servers servers;
@@ -43,8 +42,7 @@ final class EtcdInProcessesTest {
   void start() throws IOException {
     etcd = Servers.program(workspace, Deployment.PROCESSES);
     Seed seed = new Seed(1);
-    proxies = Toxiproxy.start(seed::stream);
-    links = LinkProxies.in(proxies, "test");
+    links = new EmbeddedProxies(Optional.empty(), seed, _ -> true);
     cluster =
         ProcessCluster.start(ProcessOptions.of(folder.resolve("run"), 3).withLinks(links), etcd);
     servers = new Servers(etcd, cluster);
@@ -52,9 +50,8 @@ final class EtcdInProcessesTest {
 
   @AfterEach
   void end() throws IOException {
-    if (proxies != null) {
-      try (Toxiproxy _ = proxies;
-          LinkProxies _ = links;
+    if (links != null) {
+      try (EmbeddedProxies _ = links;
           DescribedProgram _ = etcd) {
         if (cluster != null) {
           cluster.close();

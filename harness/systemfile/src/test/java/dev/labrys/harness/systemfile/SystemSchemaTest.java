@@ -9,6 +9,7 @@ import com.networknt.schema.SpecificationVersion;
 import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.container.ComposeSpec;
+import dev.labrys.harness.systemfile.settings.TestSetting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

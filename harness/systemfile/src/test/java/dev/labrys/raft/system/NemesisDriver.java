@@ -12,10 +12,10 @@ import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Incident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
-import dev.labrys.nemesis.links.LinkProxies;
-import dev.labrys.nemesis.toxiproxy.Toxiproxy;
+import dev.labrys.nemesis.proxy.EmbeddedProxies;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -47,14 +47,8 @@ final class NemesisDriver implements AutoCloseable {
         new Nemesis(cluster, nodes, timeline, seed.stream("nemesis"), _ -> {}, incidents::add);
   }
 
-  /// Returns the Toxiproxy server for the links.
-  static Toxiproxy proxies() throws IOException {
-    Seed seed = new Seed(1);
-    return Toxiproxy.start(seed::stream);
-  }
-
-  static LinkProxies links(Toxiproxy proxies) throws IOException {
-    return LinkProxies.in(proxies, "test").withFraming("labrys");
+  static EmbeddedProxies proxies() {
+    return new EmbeddedProxies(Optional.of("labrys"), new Seed(1), _ -> true);
   }
 
   long nowNanos() {

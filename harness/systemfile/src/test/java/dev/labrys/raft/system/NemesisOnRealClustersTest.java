@@ -11,7 +11,7 @@ import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.nemesis.TimeRange;
-import dev.labrys.nemesis.toxiproxy.Toxiproxy;
+import dev.labrys.nemesis.proxy.EmbeddedProxies;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,7 +68,7 @@ final class NemesisOnRealClustersTest {
   @Parameter private RealCluster.Deployment deployment;
   @TempDir private static Path parent;
   private Path folder;
-  private Toxiproxy proxies;
+  private EmbeddedProxies proxies;
   private RealCluster three;
   private boolean isStarted;
   private Cluster cluster;
@@ -80,9 +80,7 @@ final class NemesisOnRealClustersTest {
     isStarted = false;
     folder = parent.resolve(deployment.name());
     proxies = NemesisDriver.proxies();
-    three =
-        RealCluster.start(
-            deployment, folder, NemesisDriver.links(proxies), Set.of(NodeProvision.TRACERS));
+    three = RealCluster.start(deployment, folder, proxies, Set.of(NodeProvision.TRACERS));
     isStarted = true;
     cluster = three.cluster();
     raft = three.raft();
@@ -94,9 +92,8 @@ final class NemesisOnRealClustersTest {
     if (!isStarted) {
       return;
     }
-    three.close();
     try {
-      assertThat(proxies.request("GET", "/proxies", "").body()).isEqualToIgnoringWhitespace("{}");
+      three.close();
     } finally {
       proxies.close();
     }

@@ -12,8 +12,7 @@ import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.Setup;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
-import dev.labrys.nemesis.links.LinkProxies;
-import dev.labrys.nemesis.toxiproxy.Toxiproxy;
+import dev.labrys.nemesis.proxy.EmbeddedProxies;
 import dev.labrys.raft.mutant.RaftSetup;
 import dev.labrys.raft.sim.SimulatedRaft;
 import dev.labrys.simulator.SimCluster;
@@ -41,17 +40,17 @@ final class PlansOnProcessesTest {
   private static final Seed SEED = new Seed(20_262);
 
   @TempDir private static Path folder;
-  private Toxiproxy proxies;
+  private EmbeddedProxies proxies;
   private ProcessCluster cluster;
   private RaftNodes raft;
 
   @BeforeAll
   void start() throws IOException {
     proxies = NemesisDriver.proxies();
-    LinkProxies links = NemesisDriver.links(proxies);
+
     cluster =
         ProcessCluster.start(
-            ProcessOptions.of(folder.resolve("run"), 3).withLinks(links),
+            ProcessOptions.of(folder.resolve("run"), 3).withLinks(proxies),
             // An isolated leader does not step down, so that it can be observed,
             // and a busy machine causes no election.
             RaftNodes.program("check-quorum=false", "election-min=2s", "election-max=3s"));

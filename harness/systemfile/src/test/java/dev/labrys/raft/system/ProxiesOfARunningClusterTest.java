@@ -2,7 +2,6 @@ package dev.labrys.raft.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
@@ -13,16 +12,13 @@ import dev.labrys.cluster.existing.ExistingCluster;
 import dev.labrys.cluster.existing.ShellNodes;
 import dev.labrys.cluster.process.ProcessCluster;
 import dev.labrys.nemesis.links.ExistingProxies;
-import dev.labrys.nemesis.links.LinkProxies;
-import dev.labrys.nemesis.toxiproxy.ToxiproxyOptions;
-import dev.labrys.nemesis.toxiproxy.ToxiproxyServer;
+import dev.labrys.nemesis.links.ShopifyToxiproxy;
+import dev.labrys.nemesis.links.ToxiproxyLinks;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -40,9 +36,9 @@ final class ProxiesOfARunningClusterTest {
 
   @TempDir private Path folder;
 
-  private ClusterFile describe(ToxiproxyServer server, ProcessCluster started) {
+  private ClusterFile describe(ShopifyToxiproxy server, ProcessCluster started) throws IOException {
     Map<NodeId, StringBuilder> proxies = new HashMap<>();
-    Matcher each = PROXY.matcher(server.toxiproxy().request("GET", "/proxies", "").body());
+    Matcher each = PROXY.matcher(server.proxies());
     while (each.find()) {
       proxies
           .computeIfAbsent(new NodeId(each.group(3)), _ -> new StringBuilder())
@@ -80,15 +76,14 @@ final class ProxiesOfARunningClusterTest {
 
   @Test
   void cutsLinksOnlyInBothDirectionsAndHealsThem() throws IOException {
-    try (ToxiproxyServer server =
-            ToxiproxyServer.start(ToxiproxyOptions.anywhere(name -> new Random(name.hashCode())));
-        LinkProxies links = LinkProxies.shared(address(server));
+    try (ShopifyToxiproxy server = ShopifyToxiproxy.start();
+        ToxiproxyLinks links = ToxiproxyLinks.shared(server.api());
         ProcessCluster started =
             RaftInProcessesTest.start(RaftInProcessesTest.options(folder, 3).withLinks(links))) {
       RaftNodes raft = RaftInProcessesTest.over(started);
       NodeId old = raft.leader(started.nodes());
       List<NodeId> rest = without(old, started.nodes());
-      String untouched = server.toxiproxy().request("GET", "/proxies", "").body();
+      String untouched = server.proxies();
 
       ClusterFile file = describe(server, started);
       Program program = RaftNodes.program();
@@ -111,19 +106,12 @@ final class ProxiesOfARunningClusterTest {
         assertThat(raft.isWritten(old, "lost")).isFalse();
 
         cluster.network(around(next, started.nodes(), new LinkState.Delayed(5_000_000, 0)));
-        assertThat(server.toxiproxy().request("GET", "/proxies", "").body())
-            .contains("\"latency\":5")
-            .doesNotContain("\"enabled\":false");
+        assertThat(server.proxies()).contains("\"latency\":5").doesNotContain("\"enabled\":false");
         RaftNodes.until("the old leader learns of the commit", () -> raft.committed(old) > 0);
         assertThat(raft.read(old)).isEqualTo(RaftNodes.found(1));
       }
 
-      assertThat(server.toxiproxy().request("GET", "/proxies", "").body()).isEqualTo(untouched);
+      assertThat(server.proxies()).isEqualTo(untouched);
     }
-  }
-
-  private static Address address(ToxiproxyServer server) {
-    URI url = URI.create(server.url());
-    return new Address(url.getHost(), url.getPort());
   }
 }

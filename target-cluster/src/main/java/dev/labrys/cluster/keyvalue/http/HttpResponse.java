@@ -1,14 +1,22 @@
 package dev.labrys.cluster.keyvalue.http;
 
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpResponseDecoder;
+import io.netty.handler.codec.http.HttpStatusClass;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// A response of HTTP/1.1.
 ///
@@ -20,11 +28,7 @@ import java.util.regex.Pattern;
 ///   connection, a crash may have cut the body short
 public record HttpResponse(
     int status, Map<String, String> headers, String body, boolean isDelimited) {
-  private static final String END_OF_HEAD = "\r\n\r\n";
-  private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] (\\d{3})\\b");
-  private static final Pattern HEADER = Pattern.compile("\r\n([^:\\s]+):[ \t]*(.*)");
-  private static final Pattern CHUNK = Pattern.compile("(?:\r\n)?(\\p{XDigit}{1,7})(?:;.*)?\r\n");
-  private static final Set<Integer> WITHOUT_BODY = Set.of(204, 304);
+  private static final int MAX_HEAD_BYTES = 1 << 16;
 
   /// Returns whether `bytes` hold a response up to its marked end.
   static boolean isComplete(byte[] bytes) {
@@ -33,53 +37,59 @@ public record HttpResponse(
 
   /// Parses what has been received; empty if it is incomplete or not HTTP.
   static Optional<HttpResponse> parse(byte[] bytes) {
-    // This encoding has one character for each byte.
-    String text = new String(bytes, StandardCharsets.ISO_8859_1);
-    int end = text.indexOf(END_OF_HEAD);
-    Matcher statusLine = STATUS.matcher(text);
-    if (end < 0 || !statusLine.lookingAt()) {
-      return Optional.empty();
+    EmbeddedChannel decoder =
+        new EmbeddedChannel(
+            new HttpResponseDecoder(
+                new HttpDecoderConfig()
+                    .setMaxInitialLineLength(MAX_HEAD_BYTES)
+                    .setMaxHeaderSize(MAX_HEAD_BYTES)));
+    try {
+      decoder.writeInbound(Unpooled.wrappedBuffer(bytes));
+      return read(decoder);
+    } finally {
+      decoder.finishAndReleaseAll();
     }
-    int status = Integer.parseInt(statusLine.group(1));
-    Map<String, String> headers = new HashMap<>();
-    HEADER
-        .matcher(text.substring(0, end))
-        .results()
-        .forEach(
-            line -> headers.put(line.group(1).toLowerCase(Locale.ROOT), line.group(2).strip()));
-    String rest = text.substring(end + END_OF_HEAD.length());
-    String length =
-        WITHOUT_BODY.contains(status) ? "0" : headers.getOrDefault("content-length", "");
-    boolean isChunked = "chunked".equalsIgnoreCase(headers.get("transfer-encoding"));
-    boolean hasLength = length.matches("\\d{1,9}");
-    Optional<String> body = Optional.of(rest);
-    if (isChunked) {
-      body = joinChunks(rest);
-    } else if (hasLength) {
-      int size = Integer.parseInt(length);
-      body = body.filter(all -> all.length() >= size).map(all -> all.substring(0, size));
-    }
-    return body.map(content ->
-        new HttpResponse(
-            status,
-            headers,
-            new String(content.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8)
-                .strip(),
-            isChunked || hasLength));
   }
 
-  private static Optional<String> joinChunks(String text) {
-    StringBuilder body = new StringBuilder();
-    Matcher chunk = CHUNK.matcher(text);
-    for (int at = 0; at < text.length() && chunk.region(at, text.length()).lookingAt(); ) {
-      int size = Integer.parseInt(chunk.group(1), 16);
-      if (size == 0) {
-        return Optional.of(body.toString());
+  private static Optional<HttpResponse> read(EmbeddedChannel decoder) {
+    Optional<HttpResponse> head = Optional.empty();
+    ByteArrayOutputStream body = new ByteArrayOutputStream();
+    for (HttpObject part = decoder.readInbound(); part != null; part = decoder.readInbound()) {
+      if (part instanceof HttpContent content) {
+        body.writeBytes(ByteBufUtil.getBytes(content.content()));
+        content.release();
       }
-      at = Math.min(chunk.end() + size, text.length());
-      body.append(text, chunk.end(), at);
+      if (part.decoderResult().isFailure()) {
+        return Optional.empty();
+      }
+      if (part instanceof io.netty.handler.codec.http.HttpResponse next) {
+        // An interim response, such as 100 Continue, precedes the real one.
+        head =
+            next.status().codeClass() == HttpStatusClass.INFORMATIONAL
+                ? Optional.empty()
+                : Optional.of(withoutBody(next));
+      } else if (part instanceof LastHttpContent && head.isPresent()) {
+        return head.map(response -> response.withBody(body, true));
+      }
     }
-    return Optional.empty();
+    return head.filter(response -> !response.isDelimited)
+        .map(response -> response.withBody(body, false));
+  }
+
+  private static HttpResponse withoutBody(io.netty.handler.codec.http.HttpResponse head) {
+    Map<String, String> headers = new HashMap<>();
+    head.headers()
+        .forEach(field -> headers.put(field.getKey().toLowerCase(Locale.ROOT), field.getValue()));
+    return new HttpResponse(
+        head.status().code(),
+        headers,
+        "",
+        HttpUtil.isContentLengthSet(head) || HttpUtil.isTransferEncodingChunked(head));
+  }
+
+  private HttpResponse withBody(ByteArrayOutputStream bytes, boolean hasEnd) {
+    return new HttpResponse(
+        status, headers, bytes.toString(StandardCharsets.UTF_8).strip(), hasEnd);
   }
 
   /// Returns the body, if it is certain to be whole.

@@ -57,6 +57,9 @@ final class LayeringTest {
                   "history",
                   "org.apache.commons.codec..",
                   "org.apache.commons.compress..",
+                  "org.apache.hc.client5.http.ssl",
+                  "org.bouncycastle..",
+                  "io.netty..",
                   "org.snakeyaml.engine.v2.."),
               may("simulator.api", "history", "cluster"),
               may("simulator.os"),
@@ -120,6 +123,7 @@ final class LayeringTest {
                   "cluster.keyvalue"),
               may(
                   "cluster.keyvalue.http",
+                  "io.netty..",
                   "cluster",
                   "cluster.keyvalue",
                   "cluster.keyvalue.line",
@@ -142,13 +146,7 @@ final class LayeringTest {
                   "simulator",
                   "simulator.api",
                   "history.record"),
-              may(
-                  "nemesis.links",
-                  "cluster",
-                  "nemesis.toxiproxy",
-                  "eu.rekawek.toxiproxy..",
-                  "com.fasterxml.jackson.annotation",
-                  "tools.jackson.."),
+              may("nemesis.links", "cluster", "eu.rekawek.toxiproxy.."),
               may("cluster.machine", "cluster", "history"),
               may("cluster.existing", "cluster", "cluster.machine"),
               may(
@@ -212,11 +210,7 @@ final class LayeringTest {
                   "history.record"),
               may("workload", "history.record", "history", "cluster", "checker", "checker.run"),
               may("nemesis", "history.record", "history", "cluster", "tools.jackson.core.."),
-              may(
-                  "nemesis.toxiproxy",
-                  "com.fasterxml.jackson.annotation",
-                  "tools.jackson..",
-                  "com.sun.net.httpserver"),
+              may("nemesis.proxy", "cluster", "history", "io.netty.."),
               may(
                   "harness.search.campaign",
                   "com.fasterxml.jackson.annotation",
@@ -237,6 +231,7 @@ final class LayeringTest {
                   "com.sun.management"),
               may(
                   "harness.suite.results",
+                  "harness.explain",
                   "simulator.api",
                   "com.fasterxml.jackson.annotation",
                   "harness.systemfile",
@@ -321,7 +316,7 @@ final class LayeringTest {
                   "cluster.kubernetes",
                   "workload",
                   "nemesis",
-                  "nemesis.toxiproxy",
+                  "nemesis.proxy",
                   "com.fasterxml.jackson.annotation",
                   "tools.jackson.."),
               may("harness.junit", "history", "checker", "harness.report", "org.opentest4j"),

@@ -3,7 +3,6 @@ package dev.labrys.tools.tidy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.tree.CompilationUnitTree;
-import com.sun.source.tree.LineMap;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
@@ -19,12 +18,13 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Limits the length of files and methods.
+/// Limits the length of files and methods. Only lines of code count, so that no comment has to be
+/// shortened for it.
 @Tag("lint")
 final class SizeTest {
   private static final int METHOD = 60;
-  private static final int MAIN_FILE = 600;
-  private static final int TEST_FILE = 800;
+  private static final int MAIN_FILE = 550;
+  private static final int TEST_FILE = 650;
 
   @Test
   void filesAndMethodsAreShort() throws IOException {
@@ -38,7 +38,8 @@ final class SizeTest {
 
   @Test
   void rejectsLongMethods() throws IOException {
-    String sixty = "class A {\n  void a() {\n" + "    a();\n".repeat(58) + "  }\n}\n";
+    String sixty =
+        "class A {\n  void a() {\n" + "    // Why.\n\n    a();\n".repeat(58) + "  }\n}\n";
     String more = "class A {\n  void a() {\n" + "    a();\n".repeat(59) + "  }\n}\n";
 
     assertThat(tooLong(List.of(new Source("A.java", sixty), new Source("B.java", more))))
@@ -47,8 +48,8 @@ final class SizeTest {
 
   @Test
   void rejectsLongFiles() throws IOException {
-    String max = "class A {\n" + "  int a;\n".repeat(598) + "}\n";
-    String more = "class A {\n" + "  int a;\n".repeat(599) + "}\n";
+    String max = "class A {\n" + "  int a;\n".repeat(548) + "}\n";
+    String more = "class A {\n" + "  int a;\n".repeat(549) + "}\n";
 
     assertThat(
             tooLong(
@@ -56,13 +57,13 @@ final class SizeTest {
                     new Source("A.java", max),
                     new Source("B.java", more),
                     new Source("src/test/C.java", more))))
-        .containsExactly("/B.java: the file has 601 lines, 600 are allowed");
+        .containsExactly("/B.java: the file has 551 lines, 550 are allowed");
   }
 
   private static List<String> tooLong(List<Source> sources) throws IOException {
     List<String> complaints = new ArrayList<>();
     for (Source source : sources) {
-      long lines = source.text.lines().count();
+      long lines = countCode(source.text);
       int allowed = source.getName().contains("src/test/") ? TEST_FILE : MAIN_FILE;
       if (lines > allowed) {
         complaints.add(
@@ -76,17 +77,26 @@ final class SizeTest {
                 .getTask(null, null, null, List.of("-proc:none"), null, sources);
     SourcePositions positions = Trees.instance(task).getSourcePositions();
     for (CompilationUnitTree unit : task.parse()) {
-      new MethodScanner(unit, positions, complaints).scan(unit, null);
+      new MethodScanner(
+              unit, unit.getSourceFile().getCharContent(true).toString(), positions, complaints)
+          .scan(unit, null);
     }
     return complaints;
   }
 
+  private static long countCode(String text) {
+    return text.lines().filter(line -> !line.matches("\\s*(//.*|import .*)?")).count();
+  }
+
   private static final class MethodScanner extends TreeScanner<Void, Void> {
     private final CompilationUnitTree unit;
+    private final String text;
     private final SourcePositions positions;
     private final List<String> complaints;
 
-    MethodScanner(CompilationUnitTree unit, SourcePositions positions, List<String> complaints) {
+    MethodScanner(
+        CompilationUnitTree unit, String text, SourcePositions positions, List<String> complaints) {
+      this.text = text;
       this.unit = unit;
       this.positions = positions;
       this.complaints = complaints;
@@ -94,10 +104,11 @@ final class SizeTest {
 
     @Override
     public Void visitMethod(MethodTree method, Void nothing) {
-      LineMap lines = unit.getLineMap();
-      long first = lines.getLineNumber(positions.getStartPosition(unit, method));
-      long last = lines.getLineNumber(positions.getEndPosition(unit, method));
-      long length = last - first + 1;
+      long length =
+          countCode(
+              text.substring(
+                  (int) positions.getStartPosition(unit, method),
+                  (int) positions.getEndPosition(unit, method)));
       if (length > METHOD) {
         complaints.add(
             "%s: method %s has %d lines, %d are allowed"

@@ -38,7 +38,8 @@ final class DeposedLeaders {
       return Optional.of(
           CheckResult.StatusOnly.unchecked(
               Liveness.CHECKER,
-              "whether a node with a faulty link deposed a healthy leader is checked only in simulation, if nodes describe their messages"));
+              "whether a node with a faulty link deposed a healthy leader is checked only in"
+                  + " simulation, if nodes describe their messages"));
     }
     return applicable.stream().flatMap(window -> check(window).stream()).findFirst();
   }

@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -224,13 +223,13 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private void checkProgram(String name, String consequence) {
-    findOnPath(name)
+    ExternalCommand.find(name)
         .ifPresentOrElse(
             file -> ok(name, file.toString()), () -> missing(name, "not found", consequence));
   }
 
   private void checkToolchain(String name, String option, int minMinor, String consequence) {
-    Optional<Path> program = findOnPath(name);
+    Optional<Path> program = ExternalCommand.find(name);
     if (program.isEmpty()) {
       missing(name, "not found", consequence);
       return;
@@ -247,15 +246,6 @@ public final class DoctorCommand implements Callable<Integer> {
     } catch (IOException e) {
       missing(name, Diagnosis.messageOf(e), consequence);
     }
-  }
-
-  private static Optional<Path> findOnPath(String program) {
-    String folders = Optional.ofNullable(System.getenv("PATH")).orElse("") + ":/usr/sbin:/sbin";
-    return Arrays.stream(folders.split(":", -1))
-        .filter(folder -> !folder.isEmpty())
-        .map(folder -> Path.of(folder, program))
-        .filter(Files::isExecutable)
-        .findFirst();
   }
 
   private void checkRoot() {

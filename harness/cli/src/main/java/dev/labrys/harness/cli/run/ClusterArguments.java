@@ -73,10 +73,11 @@ final class ClusterArguments {
       names = "--links",
       paramLabel = "KIND",
       description =
-          "How to inject network faults between real nodes. 'proxies' uses the built-in Toxiproxy."
-              + " 'toxiproxy' or 'toxiproxy:IMAGE' starts the original in a container, and a URL"
-              + " such as http://127.0.0.1:8474 selects a local server. 'kernel' drops packets, and"
-              + " requires root. Default: proxies, if the system's addresses allow it.")
+          "How to inject network faults between real nodes. 'proxies' uses the embedded proxy."
+              + " 'toxiproxy' or 'toxiproxy:IMAGE' starts Shopify's Toxiproxy in a container, and a"
+              + " URL such as http://127.0.0.1:8474 selects a local one. 'kernel' drops packets,"
+              + " and requires root. Default: toxiproxy for containers and otherwise proxies, where"
+              + " possible.")
   private String links = "";
 
   @Option(

@@ -1,8 +1,8 @@
 package dev.labrys.harness.cli.run;
 
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.harness.systemfile.TestSetting;
-import dev.labrys.harness.systemfile.TestSettings;
+import dev.labrys.harness.systemfile.settings.TestSetting;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -39,7 +39,8 @@ final class SettingOptions {
         OptionSpec.builder(names)
             .type(String.class)
             .paramLabel(setting.type().label())
-            .description(description).hidden(setting.scope() == TestSetting.Scope.RUN_UNLISTED)
+            .description(description)
+            .hidden(setting.scope() == TestSetting.Scope.RUN_UNLISTED)
             .build();
     options.put(setting, option);
     return option;

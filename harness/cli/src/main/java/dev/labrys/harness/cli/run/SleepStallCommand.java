@@ -27,7 +27,7 @@ import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.StallPage;
 import dev.labrys.harness.suite.results.RunIndex;
 import dev.labrys.harness.systemfile.SystemUnderTest;
-import dev.labrys.harness.systemfile.TestSettings;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.nemesis.liveness.SleepStall;
 import dev.labrys.nemesis.liveness.SleepStall.Cause;

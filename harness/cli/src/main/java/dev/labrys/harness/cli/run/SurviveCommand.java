@@ -16,7 +16,7 @@ import dev.labrys.harness.explain.RunReporter;
 import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.search.campaign.Survival;
 import dev.labrys.harness.systemfile.SystemUnderTest;
-import dev.labrys.harness.systemfile.TestSettings;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.nemesis.liveness.GrayFailure;
 import java.io.Closeable;
 import java.io.IOException;

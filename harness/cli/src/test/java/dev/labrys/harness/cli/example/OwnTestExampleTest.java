@@ -12,7 +12,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeFault;
 import dev.labrys.harness.api.RaftTest;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
-import dev.labrys.harness.systemfile.TestSetting;
+import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.history.Value;
 import dev.labrys.sdk.node.Node;
 import dev.labrys.workload.Emulation;
@@ -143,7 +143,10 @@ final class OwnTestExampleTest {
         simulated()
             .nodes(5)
             .set("mutant", "no-fsync")
-            .set("mutant", "applies-twice").runs(4).failFast().hunt();
+            .set("mutant", "applies-twice")
+            .runs(4)
+            .failFast()
+            .hunt();
 
     assertThatThrownBy(result::assertValid)
         .message()

@@ -9,9 +9,7 @@ import dev.labrys.harness.cli.AbandonedRun;
 import dev.labrys.harness.cli.terminal.CleanedRun;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.engine.store.RunStore;
-import dev.labrys.history.Seed;
-import dev.labrys.nemesis.toxiproxy.ToxiproxyOptions;
-import dev.labrys.nemesis.toxiproxy.ToxiproxyServer;
+import dev.labrys.nemesis.links.ShopifyToxiproxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -164,8 +162,7 @@ final class CleanCommandTest {
   @Test
   void cleansProxiesOfKilledRunsOnRequest() throws IOException {
     String url;
-    try (ToxiproxyServer server =
-        ToxiproxyServer.start(ToxiproxyOptions.anywhere(new Seed(1)::stream))) {
+    try (ShopifyToxiproxy server = ShopifyToxiproxy.start()) {
       url = server.url();
       assertThat(clean("--toxiproxy", url))
           .isEqualTo(new CommandLineResult(0, "nothing to clean up\n", ""));

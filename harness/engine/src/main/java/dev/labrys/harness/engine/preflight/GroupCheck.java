@@ -6,7 +6,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.harness.engine.StartedCluster;
 import dev.labrys.harness.engine.spec.ClusterPlan;
-import dev.labrys.harness.systemfile.TestSettings;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Topology;
 import java.time.Duration;
 import java.util.ArrayList;

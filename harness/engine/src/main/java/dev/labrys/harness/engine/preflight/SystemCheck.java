@@ -17,7 +17,7 @@ import dev.labrys.harness.engine.RealDriver;
 import dev.labrys.harness.engine.StartedCluster;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.systemfile.TestSetting;
+import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;

@@ -18,9 +18,9 @@ import dev.labrys.cluster.process.RemoteHost;
 import dev.labrys.harness.systemfile.Fixes;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
-import dev.labrys.harness.systemfile.TestSetting;
-import dev.labrys.harness.systemfile.TestSettings;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
+import dev.labrys.harness.systemfile.settings.TestSetting;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.Tolerance;
@@ -77,7 +77,7 @@ public record ClusterPlan(
         nodes >= 1 && nodes <= MAX_NODES,
         "the number of nodes must be between 1 and 15, not " + nodes);
     InvalidInputException.require(
-        deployment != Deployment.SIMULATION || links.equals(LinkPlan.EMBEDDED),
+        deployment != Deployment.SIMULATION || links.allowsEmbedded(),
         "--links is not supported in simulation");
     InvalidInputException.require(
         image.isEmpty() || deployment == Deployment.CONTAINERS,
@@ -100,7 +100,7 @@ public record ClusterPlan(
           hosts.stream().map(RemoteHost.Name::destination).distinct().count() == hosts.size(),
           "--hosts names a host twice; use --nodes for more nodes than hosts");
       InvalidInputException.require(
-          links instanceof LinkPlan.Embedded || links instanceof LinkPlan.Kernel,
+          links.allowsEmbedded() || links instanceof LinkPlan.Kernel,
           "a Toxiproxy server would accept connections from any machine: with --hosts, use --links"
               + " proxies or kernel");
     }
@@ -147,7 +147,7 @@ public record ClusterPlan(
         Deployment.RUNNING,
         running.nodes().size(),
         running.settings().with(options),
-        LinkPlan.EMBEDDED,
+        LinkPlan.AUTOMATIC,
         "",
         Optional.of(running));
   }
@@ -185,16 +185,16 @@ public record ClusterPlan(
                 : "processes on " + String.join(", ", hostNames()));
   }
 
-  /// Creates a plan with embedded proxies and no base image.
+  /// Creates a plan with the default links and no base image.
   public ClusterPlan(String system, Deployment deployment, int nodes, Settings settings) {
-    this(system, deployment, nodes, settings, LinkPlan.EMBEDDED, "");
+    this(system, deployment, nodes, settings, LinkPlan.AUTOMATIC, "");
   }
 
   /// Returns a copy that uses kernel links if the links are the default, and proxies can't give the
   /// system the addresses that it needs.
   public ClusterPlan withCompatibleLinks() {
     return deployment != Deployment.SIMULATION
-            && links.equals(LinkPlan.EMBEDDED)
+            && links.allowsEmbedded()
             && (tested().needsIpAddresses()
                 || (!hosts.isEmpty() && tested().needsCommonAddresses()))
         ? with(new LinkPlan.Kernel())
@@ -354,7 +354,7 @@ public record ClusterPlan(
         deployment == Deployment.SIMULATION
             || !tested().needsIpAddresses()
             || links instanceof LinkPlan.Kernel
-            || links.equals(LinkPlan.EMBEDDED),
+            || links.allowsEmbedded(),
         system()
             + " needs IP addresses, so its traffic would bypass a Toxiproxy server: omit"
             + " --links");

@@ -4,7 +4,7 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.container.ToxiproxyContainer;
-import dev.labrys.nemesis.links.LinkProxies;
+import dev.labrys.nemesis.links.ToxiproxyLinks;
 import java.net.URI;
 import java.util.Optional;
 
@@ -12,10 +12,23 @@ import java.util.Optional;
 public sealed interface LinkPlan {
 
   /// The default links.
-  LinkPlan EMBEDDED = new Embedded();
+  LinkPlan AUTOMATIC = new Automatic();
 
   /// Returns the text that [#parse] reads.
   String text();
+
+  /// Returns whether these links need nothing but the embedded proxy.
+  default boolean allowsEmbedded() {
+    return this instanceof Automatic || this instanceof Embedded;
+  }
+
+  /// Shopify's Toxiproxy for nodes in containers, if a run can use it, and otherwise [Embedded].
+  record Automatic() implements LinkPlan {
+    @Override
+    public String text() {
+      return "auto";
+    }
+  }
 
   /// Proxies embedded in the runner process.
   record Embedded() implements LinkPlan {
@@ -36,7 +49,7 @@ public sealed interface LinkPlan {
     public static Server of(String text) {
       String message =
           "expected the URL of a Toxiproxy server such as http://127.0.0.1:%d, not %s"
-              .formatted(LinkProxies.DEFAULT_PORT, text);
+              .formatted(ToxiproxyLinks.DEFAULT_PORT, text);
       try {
         URI url = URI.create(text);
         boolean isPlain =
@@ -50,7 +63,7 @@ public sealed interface LinkPlan {
         }
         String host = url.getHost().replace("[", "").replace("]", "");
         return new Server(
-            new Address(host, url.getPort() < 0 ? LinkProxies.DEFAULT_PORT : url.getPort()));
+            new Address(host, url.getPort() < 0 ? ToxiproxyLinks.DEFAULT_PORT : url.getPort()));
       } catch (IllegalArgumentException e) {
         throw new InvalidInputException(message, e);
       }
@@ -88,19 +101,20 @@ public sealed interface LinkPlan {
     }
   }
 
-  /// Parses `proxies`, `kernel`, `toxiproxy`, `toxiproxy:IMAGE` or a URL.
+  /// Parses `auto`, `proxies`, `kernel`, `toxiproxy`, `toxiproxy:IMAGE` or a URL.
   ///
   /// @throws InvalidInputException if `text` is none of these
   static LinkPlan parse(String text) {
     return switch (text) {
-      case "proxies" -> EMBEDDED;
+      case "auto" -> AUTOMATIC;
+      case "proxies" -> new Embedded();
       case "kernel" -> new Kernel();
       case "toxiproxy" -> new Contained(ToxiproxyContainer.IMAGE);
       case String _ when text.startsWith("toxiproxy:") -> new Contained(text.split(":", 2)[1]);
       case String _ when text.contains("://") -> Server.of(text);
       default ->
           throw new InvalidInputException(
-              "expected proxies, kernel, toxiproxy, toxiproxy:IMAGE or a URL, not " + text);
+              "expected auto, proxies, kernel, toxiproxy, toxiproxy:IMAGE or a URL, not " + text);
     };
   }
 }

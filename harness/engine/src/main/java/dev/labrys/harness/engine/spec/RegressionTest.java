@@ -5,7 +5,7 @@ import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.YamlReader;
-import dev.labrys.harness.systemfile.TestSettings;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

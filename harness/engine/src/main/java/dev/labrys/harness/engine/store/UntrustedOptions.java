@@ -44,7 +44,7 @@ public final class UntrustedOptions {
       options.add("--image " + cluster.image());
     }
     switch (cluster.links()) {
-      case LinkPlan.Embedded _, LinkPlan.Kernel _ -> {}
+      case LinkPlan.Automatic _, LinkPlan.Embedded _, LinkPlan.Kernel _ -> {}
       case LinkPlan.Server _, LinkPlan.Contained _ ->
           options.add("--links " + cluster.links().text());
     }

@@ -8,7 +8,7 @@ import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.ExperimentBuilder;
 import dev.labrys.harness.report.Seconds;
-import dev.labrys.harness.systemfile.TestSettings;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.Interval;
 import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RecordedFault;

@@ -12,7 +12,7 @@ import dev.labrys.harness.engine.spec.HuntContext;
 import dev.labrys.harness.engine.spec.KnownFindings;
 import dev.labrys.harness.engine.spec.SupportedWorkloads;
 import dev.labrys.harness.systemfile.SystemUnderTest;
-import dev.labrys.harness.systemfile.TestSettings;
+import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.workload.Workload;

@@ -47,7 +47,7 @@ public final class HttpProxies implements Closeable {
     // Listen on the same host address as the link proxies.
     String host = routes.values().iterator().next().host();
     try {
-      return ForwardProxy.open(
+      return new ForwardProxy(
           host,
           setup.listen(Program.PEER_PORT).host(),
           name -> Optional.ofNullable(routes.get(name)));

@@ -1,0 +1,163 @@
+package dev.labrys.nemesis.links;
+
+import dev.labrys.cluster.Address;
+import dev.labrys.cluster.LinkState;
+import dev.labrys.cluster.Links;
+import dev.labrys.cluster.host.BestEffort;
+import eu.rekawek.toxiproxy.Proxy;
+import eu.rekawek.toxiproxy.model.ToxicDirection;
+import eu.rekawek.toxiproxy.model.ToxicList;
+import eu.rekawek.toxiproxy.model.toxic.Latency;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/// A proxy on Shopify's Toxiproxy. Its toxics are created before the first connection and never
+/// removed. Each direction has one `latency` toxic, and a cut is a latency that outlasts any run.
+///
+/// No other toxic holds data back in every version: `timeout` drops bytes from the middle of a
+/// connection, which a real network never does, and so does the removal of a toxic whose receiver
+/// is not reading. If an update is stuck on such a receiver, the proxy is recreated, which closes
+/// its connections.
+final class ToxicProxy {
+  private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration CUT_LATENCY = Duration.ofDays(3650);
+
+  private final ToxiproxyServer server;
+  private final String name;
+  private final Address listen;
+  private final Address upstream;
+
+  /// The toxic of each direction; empty while their state is unknown because a call failed.
+  private final Map<ToxicDirection, Latency> delays = new EnumMap<>(ToxicDirection.class);
+
+  /// False from the time the proxy is recreated until it has been enabled.
+  private boolean isEnabled = true;
+
+  /// The attributes of the toxic of one direction.
+  private record Attributes(long latencyMillis, long jitterMillis) {
+    static Attributes of(Optional<LinkState> state) throws IOException {
+      if (state.isEmpty()) {
+        return new Attributes(0, 0);
+      }
+      return switch (state.get()) {
+        case LinkState.Blocked _ -> new Attributes(CUT_LATENCY.toMillis(), 0);
+        case LinkState.Delayed(long delay, long jitter) ->
+            new Attributes(millis(delay), millis(jitter));
+        case LinkState.Unreliable _ ->
+            throw new IOException("this Toxiproxy server does not support message faults");
+        case LinkState.Lossy _ -> throw new UnsupportedOperationException(Links.NO_PACKETS);
+      };
+    }
+  }
+
+  private ToxicProxy(ToxiproxyServer server, String name, Address listen, Address upstream) {
+    this.server = server;
+    this.name = name;
+    this.listen = listen;
+    this.upstream = upstream;
+  }
+
+  /// Creates a proxy with healthy links.
+  static ToxicProxy create(ToxiproxyServer server, String name, Address listen, Address upstream)
+      throws IOException {
+    server.create(name, listen.toString(), upstream);
+    ToxicProxy proxy = new ToxicProxy(server, name, listen, upstream);
+    try {
+      proxy.add(Map.of());
+    } catch (IOException e) {
+      BestEffort.closeAfter(e, proxy::delete);
+      throw e;
+    }
+    return proxy;
+  }
+
+  /// Rounds up to milliseconds, the resolution of the API.
+  static long millis(long nanos) {
+    return Math.ceilDiv(nanos, 1_000_000);
+  }
+
+  int port() {
+    return listen.port();
+  }
+
+  void delete() throws IOException {
+    server.delete(name);
+  }
+
+  /// Sets the state of both directions. An empty state means no impairment.
+  void set(Map<ToxicDirection, Optional<LinkState>> desired) throws IOException {
+    if (!tryUpdate(desired)) {
+      isEnabled = false;
+      recreate(desired);
+    }
+    if (!isEnabled) {
+      server.setEnabled(name, true);
+      isEnabled = true;
+    }
+  }
+
+  private boolean tryUpdate(Map<ToxicDirection, Optional<LinkState>> desired) throws IOException {
+    Map<ToxicDirection, Latency> current = Map.copyOf(delays);
+    delays.clear();
+    try {
+      for (ToxicDirection stream : ToxicDirection.values()) {
+        Latency delay = current.get(stream);
+        if (delay == null) {
+          return false;
+        }
+        update(delay, Attributes.of(desired.getOrDefault(stream, Optional.empty())));
+      }
+    } catch (SocketTimeoutException | ToxiproxyServer.RejectedException _) {
+      // The update is stuck, or another client deleted the toxic or the proxy.
+      return false;
+    }
+    delays.putAll(current);
+    return true;
+  }
+
+  /// Each update releases the data that the toxic is holding, so a cut must be the last one.
+  private void update(Latency toxic, Attributes target) throws IOException {
+    if (toxic.getJitter() != target.jitterMillis()) {
+      server.call(UPDATE_TIMEOUT, () -> toxic.setJitter(target.jitterMillis()));
+    }
+    if (toxic.getLatency() != target.latencyMillis()) {
+      server.call(UPDATE_TIMEOUT, () -> toxic.setLatency(target.latencyMillis()));
+    }
+  }
+
+  /// Replaces the proxy with a disabled one. No data may pass before the toxics are in place, and
+  /// toxiproxy-java can't create a disabled proxy, so it starts on an ephemeral port that no node
+  /// knows.
+  private void recreate(Map<ToxicDirection, Optional<LinkState>> desired) throws IOException {
+    server.delete(name);
+    server.create(name, "127.0.0.1:0", upstream);
+    server.setEnabled(name, false);
+    Proxy proxy = server.proxy(name);
+    server.call(() -> {
+      proxy.setListen(listen.toString());
+      return proxy;
+    });
+    add(desired);
+  }
+
+  private void add(Map<ToxicDirection, Optional<LinkState>> desired) throws IOException {
+    ToxicList toxics = server.proxy(name).toxics();
+    for (ToxicDirection stream : ToxicDirection.values()) {
+      Attributes target = Attributes.of(desired.getOrDefault(stream, Optional.empty()));
+
+      Latency delay =
+          server.call(() ->
+              toxics.latency(
+                  "delay-" + stream.name().toLowerCase(Locale.ROOT),
+                  stream,
+                  target.latencyMillis()));
+      update(delay, target);
+      delays.put(stream, delay);
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package dev.labrys.nemesis.proxy;
+
+import dev.labrys.cluster.DirectedLink;
+import dev.labrys.cluster.LinkState;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// A listening socket, and the connections that it forwards to one port of a node. Its state is
+/// confined to its event loop, except for [#used].
+final class Proxy {
+  /// Concurrent connections beyond this number are closed at once.
+  private static final int MAX_CONNECTIONS = 16_384;
+
+  private final EventLoop loop;
+  private final DirectedLink inbound;
+  private final DirectedLink outbound;
+  private final InetSocketAddress upstream;
+  private final Optional<Framing> framing;
+  private final RandomGenerator random;
+  private final Consumer<DirectedLink> onData;
+  private final Set<Connection> connections = new LinkedHashSet<>();
+  private final Set<DirectedLink> used = ConcurrentHashMap.newKeySet();
+  private Map<DirectedLink, LinkState> states = Map.of();
+  private int port;
+
+  /// @param inbound the link from the party that connects to the node
+  /// @param onData is called when a party has sent data, which waits until it returns
+  Proxy(
+      EventLoop loop,
+      DirectedLink inbound,
+      InetSocketAddress upstream,
+      Optional<Framing> framing,
+      RandomGenerator random,
+      Consumer<DirectedLink> onData) {
+    this.loop = loop;
+    this.inbound = inbound;
+    this.outbound = new DirectedLink(inbound.to(), inbound.from());
+    this.upstream = upstream;
+    this.framing = framing;
+    this.random = random;
+    this.onData = onData;
+  }
+
+  void listen(InetSocketAddress address, Predicate<InetAddress> isAccepted) throws IOException {
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(loop)
+            .channel(NioServerSocketChannel.class)
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .childOption(ChannelOption.AUTO_READ, false)
+            .childHandler(
+                new ChannelInitializer<SocketChannel>() {
+                  @Override
+                  protected void initChannel(SocketChannel client) {
+                    if (connections.size() < MAX_CONNECTIONS
+                        && isAccepted.test(client.remoteAddress().getAddress())) {
+                      new Connection(client).start();
+                    } else {
+                      ChannelFuture _ = client.close();
+                    }
+                  }
+                })
+            .bind(address)
+            .awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      throw new IOException(
+          "a proxy can't listen on %s: %s".formatted(address, bound.cause().getMessage()),
+          bound.cause());
+    }
+    port = address.getPort();
+  }
+
+  int port() {
+    return port;
+  }
+
+  /// Applies the states of this proxy's two links to all its connections.
+  Future<?> set(Map<DirectedLink, LinkState> newStates) {
+    return loop.submit(() -> {
+      states = newStates;
+      List.copyOf(connections).forEach(Connection::update);
+    });
+  }
+
+  /// Returns the links that have carried data.
+  Set<DirectedLink> used() {
+    return used;
+  }
+
+  /// A client's connection. The one to the node is opened only when the inbound link is not cut, so
+  /// that a node does not learn of a client through a cut.
+  private final class Connection {
+    private final Channel client;
+    private final Relay requests = relay(inbound);
+    private final Relay responses = relay(outbound);
+    private @Nullable Channel server;
+
+    Connection(Channel client) {
+      this.client = client;
+    }
+
+    private Relay relay(DirectedLink link) {
+      return new Relay(
+          loop,
+          framing.map(FrameScanner::new),
+          random,
+          () -> {
+            used.add(link);
+            onData.accept(link);
+          });
+    }
+
+    void start() {
+      connections.add(this);
+      client.pipeline().addLast(requests.reader(), responses.writer());
+      // Either side may still have data for the other when it closes.
+      ChannelFuture _ = client.closeFuture().addListener(_ -> forgetIfClosed());
+      update();
+    }
+
+    void update() {
+      requests.set(Optional.ofNullable(states.get(inbound)));
+      responses.set(Optional.ofNullable(states.get(outbound)));
+      if (server == null && !(states.get(inbound) instanceof LinkState.Blocked)) {
+        dial();
+      }
+    }
+
+    private void dial() {
+      ChannelFuture connected =
+          new Bootstrap()
+              .group(loop)
+              .channel(NioSocketChannel.class)
+              .option(ChannelOption.AUTO_READ, false)
+              .handler(
+                  new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                      channel.pipeline().addLast(responses.reader(), requests.writer());
+                    }
+                  })
+              .connect(upstream);
+      Channel node = connected.channel();
+      server = node;
+      ChannelFuture _ =
+          connected.addListener(result -> {
+            if (result.isSuccess()) {
+              ChannelFuture _ = node.closeFuture().addListener(_ -> forgetIfClosed());
+              requests.start(client, node);
+              responses.start(node, client);
+            } else {
+              connections.remove(this);
+              ChannelFuture _ = client.close();
+            }
+          });
+    }
+
+    private void forgetIfClosed() {
+      if (!client.isOpen() && (server == null || !server.isOpen())) {
+        connections.remove(this);
+      }
+    }
+  }
+}
