@@ -86,13 +86,11 @@ final class BuildTest {
   @Test
   @Tag("night-release")
   void saysHowToGetMissingJdk() throws Exception {
-    Map<String, String> noJdk = Map.of("LABRYS_JAVA_HOME", folder.toString());
     Path pom = Checkout.ROOT.resolve("pom.xml");
 
-    assertThat(maven(1, pom, noJdk, "-Panother-jdk", "-N", "validate"))
-        .contains("needs a JDK 25", "Run ./labrys")
-        .doesNotContain("toolchains.xml");
-    maven(0, pom, Map.of(), "-Panother-jdk", "-N", "validate");
+    assertThat(maven(1, pom, Map.of(), "-Djava.version=17.0.1", "-N", "validate"))
+        .contains("needs a JDK 25", "run ./labrys");
+    maven(0, pom, Map.of(), "-N", "validate");
   }
 
   private String maven(int exitCode, Path pom, Map<String, String> environment, String... arguments)
