@@ -86,6 +86,7 @@
     <!-- These two follow MIMA and Testcontainers. -->
     <version.maven-resolver>1.9.27</version.maven-resolver>
     <version.docker-java>3.7.1</version.docker-java>
+    <version.jte>3.2.5</version.jte>
     <version.gson>2.15.0</version.gson>
     <version.testcontainers>2.0.5</version.testcontainers>
     <version.slf4j>2.0.20</version.slf4j>
@@ -373,6 +374,11 @@
         <groupId>com.github.docker-java</groupId>
         <artifactId>docker-java-api</artifactId>
         <version>${version.docker-java}</version>
+      </dependency>
+      <dependency>
+        <groupId>gg.jte</groupId>
+        <artifactId>jte-runtime</artifactId>
+        <version>${version.jte}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -665,7 +671,7 @@
       <properties>
         <!-- With this, the default severities suffice. -->
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
-        <error-prone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</error-prone>
+        <error-prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*  -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</error-prone>
       </properties>
       <build>
         <pluginManagement>

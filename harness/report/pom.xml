@@ -10,9 +10,11 @@
   <artifactId>labrys-report</artifactId>
   <name>${project.artifactId}</name>
   <description>Renders verdicts and runs as text, HTML and JSON.</description>
-  <properties>
-  </properties>
   <dependencies>
+    <dependency>
+      <groupId>gg.jte</groupId>
+      <artifactId>jte-runtime</artifactId>
+    </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
       <artifactId>labrys-histories</artifactId>
@@ -38,6 +40,26 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <!-- Translates the templates to Java, in the package of the classes that they use. -->
+        <groupId>gg.jte</groupId>
+        <artifactId>jte-maven-plugin</artifactId>
+        <version>${version.jte}</version>
+        <configuration>
+          <sourceDirectory>${project.basedir}/src/main/jte</sourceDirectory>
+          <contentType>Html</contentType>
+          <packageName>dev.labrys.harness.report</packageName>
+          <trimControlStructures>true</trimControlStructures>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>generate-sources</phase>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <!-- The tests of other modules inspect their pages in a browser. -->
         <groupId>org.apache.maven.plugins</groupId>

@@ -170,6 +170,8 @@
               <includedLicenses>Apache-2.0|BSD-3-Clause|EPL-2.0|MIT</includedLicenses>
               <licenseMerges>
                 <licenseMerge>Apache-2.0|Apache 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+                <!-- Its text is that of the MIT license. -->
+                <licenseMerge>MIT|Bouncy Castle Licence</licenseMerge>
               </licenseMerges>
             </configuration>
           </execution>

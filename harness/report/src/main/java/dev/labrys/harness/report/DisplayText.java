@@ -3,6 +3,7 @@ package dev.labrys.harness.report;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -157,5 +158,19 @@ final class DisplayText {
   /// Returns a number with its noun: `1 operation`, `40 operations`, `10,000 operations`.
   static String count(long amount, String noun) {
     return String.format(Locale.ROOT, "%,d %s%s", amount, noun, amount == 1 ? "" : "s");
+  }
+
+  /// Returns a duration for a page, such as `125 µs`.
+  static String time(long nanos) {
+    return duration(nanos).replace(" us", " µs");
+  }
+
+  static String number(long amount) {
+    return String.format(Locale.ROOT, "%,d", amount);
+  }
+
+  /// Returns at most `count` items.
+  static <T> List<T> first(int count, List<T> items) {
+    return items.subList(0, Math.min(count, items.size()));
   }
 }

@@ -1,5 +1,8 @@
 package dev.labrys.harness.report;
 
+import gg.jte.ContentType;
+import gg.jte.TemplateEngine;
+import gg.jte.output.StringOutput;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,28 +15,28 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonWriteFeature;
 
-/// A self-contained HTML file, generated from a template.
+/// A self-contained HTML file, generated from a jte template in `src/main/jte`.
 ///
-/// Data from a run can never execute in the page: text is escaped, data is embedded as inert JSON,
-/// the script only writes text nodes, and the content security policy blocks all other scripts and
-/// all network requests.
+/// Data from a run can never execute in the page: the templates escape all text, data is embedded
+/// as inert JSON, the script only writes text nodes, and the content security policy blocks all
+/// other scripts and all network requests.
 ///
-/// @param template the name of the template resource
+/// @param template the name of the template
 /// @param styles the style sheet resources, in cascade order
 /// @param scripts the script resources, in dependency order
 record HtmlFile(String template, List<String> styles, List<String> scripts) {
   /// Data up to this size is embedded as plain JSON. Larger data is compressed.
   private static final int PLAIN_LIMIT = 1 << 18;
 
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z]+)}}");
+  private static final TemplateEngine TEMPLATES =
+      TemplateEngine.createPrecompiled(
+          null, ContentType.Html, HtmlFile.class.getClassLoader(), HtmlFile.class.getPackageName());
 
   private static final JsonFactory FACTORY =
       JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
@@ -51,46 +54,28 @@ record HtmlFile(String template, List<String> styles, List<String> scripts) {
 
   /// Writes the file as UTF-8, without closing `out`.
   ///
-  /// @param slots the values of the template's slots, except its style, script and policy
-  void write(Map<String, String> slots, OutputStream out) throws IOException {
-    String script = script();
-    String style = style();
-    Map<String, String> all = new HashMap<>(slots);
-    all.put("script", script);
-    all.put("style", style);
-    all.put("policy", policy(script, style));
-    out.write(fill(resource(template), all).getBytes(StandardCharsets.UTF_8));
+  /// @param parameters those of the template, besides this `file`
+  void write(Map<String, Object> parameters, OutputStream out) throws IOException {
+    Map<String, Object> all = new HashMap<>(parameters);
+    all.put("file", this);
+    StringOutput page = new StringOutput();
+    TEMPLATES.render(template, all, page);
+    out.write(page.toString().stripLeading().getBytes(StandardCharsets.UTF_8));
     out.flush();
   }
 
-  /// Fills in the slots of a template. Substitution is single-pass, so inserted text is never
-  /// scanned for slots.
-  static String fill(String template, Map<String, String> slots) {
-    Matcher slot = PLACEHOLDER.matcher(template);
-    StringBuilder page = new StringBuilder(template.length());
-    int last = 0;
-    while (slot.find()) {
-      String content = slots.get(slot.group(1));
-      if (content == null) {
-        throw new IllegalStateException("the template has an unknown slot: " + slot.group());
-      }
-      page.append(template, last, slot.start()).append(content);
-      last = slot.end();
-    }
-    return page.append(template, last, template.length()).toString();
-  }
+  /// JSON in a form that can be embedded in a script element.
+  record Data(String encoding, String text) {}
 
-  /// Returns an inert element that holds JSON.
-  static String data(String id, JsonSource source) {
+  static Data data(JsonSource source) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (JsonGenerator json = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
       source.write(json);
     }
     byte[] data = bytes.toByteArray();
-    boolean isPlain = data.length <= PLAIN_LIMIT;
-    return "<script type=\"application/json\" id=\"%s\" data-encoding=\"%s\">%s</script>\n"
-        .formatted(
-            id, isPlain ? "plain" : "gzip", isPlain ? escapeForScript(data) : compress(data));
+    return data.length <= PLAIN_LIMIT
+        ? new Data("plain", escapeForScript(data))
+        : new Data("gzip", compress(data));
   }
 
   /// Escapes JSON so that it cannot close the enclosing script element.
@@ -111,7 +96,7 @@ record HtmlFile(String template, List<String> styles, List<String> scripts) {
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }
 
-  private String script() throws IOException {
+  String script() {
     StringBuilder script = new StringBuilder("\n(() => {\n\"use strict\";\n");
     for (String name : scripts) {
       script.append(resource(name)).append('\n');
@@ -119,7 +104,7 @@ record HtmlFile(String template, List<String> styles, List<String> scripts) {
     return script.append("})();\n").toString();
   }
 
-  private String style() throws IOException {
+  String style() {
     StringBuilder style = new StringBuilder();
     for (String name : styles) {
       style.append('\n').append(resource(name));
@@ -127,7 +112,7 @@ record HtmlFile(String template, List<String> styles, List<String> scripts) {
     return style.toString();
   }
 
-  private static String policy(String script, String style) {
+  static String policy(String script, String style) {
     return "default-src 'none'; script-src "
         + hash(script)
         + "; style-src "
@@ -146,12 +131,14 @@ record HtmlFile(String template, List<String> styles, List<String> scripts) {
     }
   }
 
-  static String resource(String name) throws IOException {
+  static String resource(String name) {
     try (InputStream in = HtmlFile.class.getResourceAsStream(name)) {
       if (in == null) {
         throw new IllegalStateException("missing report resource: " + name);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

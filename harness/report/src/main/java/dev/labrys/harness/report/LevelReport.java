@@ -2,7 +2,6 @@ package dev.labrys.harness.report;
 
 import dev.labrys.checker.LevelVerdict;
 import dev.labrys.checker.isolation.Finding;
-import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.isolation.Witness;
 import dev.labrys.harness.report.Layout.Tone;
 import dev.labrys.history.FaultInterval;
@@ -11,7 +10,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// Shows which levels a history has, in a terminal or on a page.
 ///
@@ -20,7 +18,7 @@ public record LevelReport(String source, LevelVerdict verdict, List<FaultInterva
   private static final int LIMIT = 300;
   private static final HtmlFile FILE =
       new HtmlFile(
-          "levels.html",
+          "levelsPage.jte",
           List.of("page.css", "witness.css"),
           List.of("element.js", "theme.js", "levels.js"));
 
@@ -67,7 +65,7 @@ public record LevelReport(String source, LevelVerdict verdict, List<FaultInterva
     }
   }
 
-  private static String describe(Finding finding) {
+  static String describe(Finding finding) {
     return switch (finding) {
       case Finding.Holds holds -> "holds";
       case Finding.Violated(Witness witness) -> "violated: " + witness.name();
@@ -78,50 +76,6 @@ public record LevelReport(String source, LevelVerdict verdict, List<FaultInterva
 
   /// Writes a self-contained page as UTF-8, without closing `out`.
   public void writePage(OutputStream out) throws IOException {
-    String word = verdict.status().word();
-    String name = Html.escape(DisplayText.text(source, LIMIT));
-    FILE.write(
-        Map.of(
-            "title",
-            word + ": " + name,
-            "kind",
-            word,
-            "header",
-            PageSummary.head(
-                source, verdict.required().toString(), verdict.status(), verdict.reason()),
-            "levels",
-            cards(verdict, verdict.witnesses(), faults)),
-        out);
-  }
-
-  /// Returns the sections of a page that show some witnesses, and the result for each level.
-  static String cards(LevelVerdict verdict, List<Witness> witnesses, List<FaultInterval> faults) {
-    return witnesses.stream()
-            .map(witness -> new WitnessFigure(witness, verdict.omissions(), faults).card())
-            .collect(Collectors.joining())
-        + """
-        <section class="card">
-        <h2>Levels</h2>
-        <div class="scroll" tabindex="0" role="group" aria-label="Levels"><table>
-        <thead><tr><th scope="col">Level</th><th scope="col">Result</th>\
-        <th scope="col">Rule</th></tr></thead>
-        <tbody>
-        %s</tbody></table></div>
-        </section>
-        """
-            .formatted(
-                verdict.findings().entrySet().stream()
-                    .map(each -> row(each.getKey(), each.getValue(), verdict.required()))
-                    .collect(Collectors.joining()));
-  }
-
-  private static String row(Level level, Finding finding, Level required) {
-    return "<tr%s><th scope=\"row\">%s%s</th><td>%s</td><td>%s</td></tr>\n"
-        .formatted(
-            level == required && finding instanceof Finding.Violated ? " class=\"culprit\"" : "",
-            level,
-            level == required ? " <strong>(required)</strong>" : "",
-            Html.escape(describe(finding)),
-            Html.escape(level.rule()));
+    FILE.write(Map.of("report", this), out);
   }
 }

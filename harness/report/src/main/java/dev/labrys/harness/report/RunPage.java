@@ -1,14 +1,19 @@
 package dev.labrys.harness.report;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.Verdict;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.CheckedHistory;
-import dev.labrys.history.FaultInterval;
+import dev.labrys.checker.result.Violation;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -16,13 +21,13 @@ import java.util.stream.Stream;
 
 /// The report of a run, as a self-contained [HtmlFile]. It contains the verdict, charts, the
 /// counterexample, tables, logs, and the command that replays the run.
-public final class RunPage {
+public record RunPage(RunReport report) {
   /// The maximum number of operations in the timeline. The charts cover all operations.
   static final int MAX_OPERATIONS = 20_000;
 
   private static final HtmlFile FILE =
       new HtmlFile(
-          "run.html",
+          "run.jte",
           List.of("page.css", "run.css", "log.css", "story-view.css", "witness.css"),
           Stream.of(
                   VerdictPage.TIMELINE,
@@ -45,65 +50,108 @@ public final class RunPage {
               .flatMap(List::stream)
               .toList());
 
-  private RunPage() {}
+  private static final int MAX_SENTENCES = 50;
+  private static final DateTimeFormatter WALL_CLOCK =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
 
   /// Writes the page as UTF-8, without closing `out`.
-
   public static void write(RunReport report, OutputStream out) throws IOException {
-    RunSummary summary = new RunSummary(report);
-    RunTables tables = new RunTables(report);
-    Map<String, String> slots = new HashMap<>();
-    slots.put(
-        "title", Html.escape(word(report) + ": " + DisplayText.text(report.run().name(), 200)));
-    slots.put("kind", word(report));
-    slots.put("header", summary.header());
-    slots.put(
-        "story", report.stories().isEmpty() ? "" : summary.story(report.stories().getFirst()));
-    slots.put("levels", levels(report));
-    slots.put("checks", tables.checkResults());
-    slots.put("availability", tables.availability());
-    slots.put("faults", tables.faults());
-    slots.put("latencies", tables.latencies());
-    slots.put("setup", summary.setup(report.stories().isEmpty()));
-    slots.put("run", HtmlFile.data("run", json -> RunData.write(json, report)));
-    timeline(report, slots);
-    FILE.write(slots, out);
+    FILE.write(Map.of("page", new RunPage(report)), out);
   }
 
-  private static String levels(RunReport report) {
-    List<FaultInterval> faults = FaultInterval.of(report.history());
-    return report.checkResults().stream()
-        .map(result ->
-            result instanceof CheckResult.Leveled leveled
-                ? LevelReport.cards(
-                    leveled.verdict(), leveled.verdict().witness().stream().toList(), faults)
-                : "")
-        .collect(Collectors.joining());
+  /// Returns the time of the start. A simulated run starts at the epoch, which is not worth
+  /// showing.
+  String started() {
+    return report.run().started().equals(Instant.EPOCH)
+        ? ""
+        : WALL_CLOCK.format(report.run().started());
   }
 
-  private static void timeline(RunReport report, Map<String, String> slots) throws IOException {
-    Optional<CheckedHistory> selected = selectResult(report);
-    if (selected.isEmpty()) {
-      slots.putAll(Map.of("stage", "", "table", "", "data", ""));
-      return;
+  String headline() {
+    return Stream.concat(
+            report.stories().stream().map(Story::violation), report.violations().stream())
+        .findFirst()
+        .map(Violation::describe)
+        .orElseGet(report.conclusion().reasons()::getFirst);
+  }
+
+  /// Returns the details of the first violation. A story with steps shows its notes itself.
+  String evidence() {
+    Story story = report.stories().getFirst();
+    return Stream.of(
+            story.violation().details(),
+            story.hints(),
+            story.steps().isEmpty() ? story.allNotes() : List.<String>of())
+        .flatMap(List::stream)
+        .limit(MAX_SENTENCES)
+        .map(line -> DisplayText.text(line, 300))
+        .collect(Collectors.joining("\n"));
+  }
+
+  /// Returns the first few of some sentences, and how many more there are.
+  static List<String> sentences(List<String> all, String noun) {
+    List<String> shown = new ArrayList<>(DisplayText.first(MAX_SENTENCES, all));
+    if (shown.size() < all.size()) {
+      shown.add("and " + DisplayText.count(all.size() - (long) shown.size(), "more " + noun));
     }
-    CheckedHistory checkedHistory = selected.get();
-    Excerpt excerpt = Excerpt.of(checkedHistory, MAX_OPERATIONS);
-    Map<String, String> labels =
-        report.faults().stream()
-            .collect(
-                Collectors.toMap(
-                    RunReport.Fault::text, RunReport.Fault::label, (first, second) -> first));
-    slots.put("stage", VerdictPage.stage(RunSummary.stageTitle(checkedHistory, excerpt)));
-    slots.put("table", new PageSummary(checkedHistory, excerpt).table());
-    slots.put(
-        "data",
-        HtmlFile.data("data", json -> PageData.write(json, checkedHistory, excerpt, labels)));
+    return shown.stream().map(text -> DisplayText.sentence(text, 4000)).toList();
   }
 
-  /// Returns the check result to show in the timeline: the first invalid one, or else the first
-  /// one.
-  private static Optional<CheckedHistory> selectResult(RunReport report) {
+  /// Returns the system with its settings, such as `etcd reads=local`.
+  String system() {
+    return report.setup().configuration().stream()
+        .filter(setting -> setting.key().equals("cluster.settings"))
+        .map(setting -> report.run().system() + " " + setting.value())
+        .findFirst()
+        .orElse(report.run().system())
+        .strip();
+  }
+
+  String operations() {
+    List<Latencies.FunctionStats> functions = report.latencies().functions();
+    long ok = functions.stream().mapToLong(Latencies.FunctionStats::ok).sum();
+    long failed = functions.stream().mapToLong(Latencies.FunctionStats::failed).sum();
+    long unknown = functions.stream().mapToLong(Latencies.FunctionStats::unknown).sum();
+    return String.format(
+        Locale.ROOT,
+        "%,d: %,d ok, %,d failed, %,d unknown",
+        ok + failed + unknown,
+        ok,
+        failed,
+        unknown);
+  }
+
+  String longestOutage() {
+    return report
+        .availability()
+        .longestOutage()
+        .map(outage ->
+            "%s, from %s to %s"
+                .formatted(
+                    DisplayText.time(outage.nanos()),
+                    Seconds.format(outage.fromNanos(), 3),
+                    Seconds.format(outage.toNanos(), 3)))
+        .orElse(report.availability().isMeasured() ? "none" : "not measured");
+  }
+
+  static String describe(RunReport.Recovery recovery) {
+    return recovery.nanos() == RunReport.NEVER
+        ? "never"
+        : (recovery.isCutShort() ? "at least " : "") + DisplayText.time(recovery.nanos());
+  }
+
+  String stalls() {
+    int count = report.stalls().intervals().size();
+    return report.stalls().longestNanos() == 0
+        ? "none"
+        : "longest "
+            + DisplayText.time(report.stalls().longestNanos())
+            + (count == 0 ? "" : ", " + DisplayText.count(count, "long stall"));
+  }
+
+  /// Returns the history that the timeline shows: the first invalid one, or else the first one.
+  Optional<CheckedHistory> timeline() {
     return report.checkResults().stream()
         .filter(CheckResult.Checked.class::isInstance)
         .map(result -> ((CheckResult.Checked) result).checkedHistory())
@@ -111,7 +159,35 @@ public final class RunPage {
         .min(Comparator.comparing(checkedHistory -> checkedHistory.status() != Status.INVALID));
   }
 
-  static String word(RunReport report) {
-    return report.conclusion().status().word();
+  static String timelineTitle(Verdict verdict) {
+    return switch (verdict) {
+      case Verdict.Invalid _ -> "Operations around the counterexample";
+      case Verdict.Valid _ -> "Operations and their linearization";
+      case Verdict.Undecided _ -> "Operations";
+    };
+  }
+
+  /// Returns the words for each fault, by its text.
+  Map<String, String> faultLabels() {
+    return report.faults().stream()
+        .collect(
+            Collectors.toMap(RunReport.Fault::text, RunReport.Fault::label, (first, _) -> first));
+  }
+
+  static String reason(CheckResult result) {
+    return result instanceof CheckResult.Checked checked
+            && checked.checkedHistory().verdict() instanceof Verdict.Undecided undecided
+        ? undecided.reason() + "; progress: " + VerdictText.describeProgress(undecided)
+        : result.reason();
+  }
+
+  static String cost(CheckResult result) {
+    if (!(result instanceof CheckResult.Checked checked)) {
+      return "";
+    }
+    Verdict.Effort effort = checked.checkedHistory().verdict().effort();
+    return DisplayText.count(effort.operations(), "operation")
+        + ", "
+        + DisplayText.count(effort.configurations(), "configuration");
   }
 }

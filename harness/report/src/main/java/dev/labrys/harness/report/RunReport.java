@@ -317,6 +317,11 @@ public record RunReport(
       return !equals(UNMEASURED);
     }
 
+    /// Returns the recovery from the fault with the given index, if it was measured.
+    Optional<Recovery> recoveryFrom(int fault) {
+      return recoveries.stream().filter(each -> each.fault() == fault).findFirst();
+    }
+
     public Optional<Recovery> slowestRecovery() {
       return recoveries.stream().max(Comparator.comparingLong(Recovery::nanos));
     }

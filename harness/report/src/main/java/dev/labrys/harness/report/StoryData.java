@@ -11,16 +11,8 @@ record StoryData(JsonGenerator json, JsonArrays arrays) {
 
   private static final int LIMIT = 2_000;
 
-  /// Returns the story as text, which the script replaces, followed by its data.
-  static String html(String id, Story story) {
-    return """
-    <div class="story" data-story="%s"><pre>%s</pre></div>
-    %s\
-    """
-        .formatted(
-            id,
-            Html.escape(StoryText.of(story)),
-            HtmlFile.data(id, json -> new StoryData(json, new JsonArrays(json)).story(story)));
+  static HtmlFile.Data of(Story story) {
+    return HtmlFile.data(json -> new StoryData(json, new JsonArrays(json)).story(story));
   }
 
   private void story(Story story) {

@@ -1,10 +1,12 @@
 package dev.labrys.harness.report;
 
+import dev.labrys.checker.Verdict;
 import dev.labrys.checker.result.CheckedHistory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Writes a check result as a self-contained [HtmlFile].
@@ -36,7 +38,7 @@ public final class VerdictPage {
 
   private static final HtmlFile FILE =
       new HtmlFile(
-          "page.html",
+          "history.jte",
           List.of("page.css"),
           Stream.concat(TIMELINE.stream(), Stream.of("check.js")).toList());
 
@@ -49,29 +51,27 @@ public final class VerdictPage {
 
   static void write(CheckedHistory checkedHistory, int maxOperations, OutputStream out)
       throws IOException {
-    Excerpt excerpt = Excerpt.of(checkedHistory, maxOperations);
-    PageSummary summary = new PageSummary(checkedHistory, excerpt);
-    Map<String, String> slots =
-        Map.of(
-            "title",
-                Html.escape(
-                    checkedHistory.status().word()
-                        + ": "
-                        + DisplayText.text(checkedHistory.source(), 200)),
-            "kind", checkedHistory.status().word(),
-            "header", summary.header(),
-            "stage", stage("<h2 id=\"stagetitle\" class=\"unseen\">Timeline</h2>"),
-            "table", summary.table(),
-            "data",
-                HtmlFile.data(
-                    "data", json -> PageData.write(json, checkedHistory, excerpt, Map.of())));
-    FILE.write(slots, out);
+    FILE.write(
+        Map.of("checked", checkedHistory, "excerpt", Excerpt.of(checkedHistory, maxOperations)),
+        out);
   }
 
-  /// Returns the markup of the timeline.
-  ///
-  /// @param title HTML that contains an element with the id `stagetitle`
-  static String stage(String title) throws IOException {
-    return HtmlFile.fill(HtmlFile.resource("stage.html"), Map.of("title", title));
+  /// Returns why a history is not known to be valid.
+  static Optional<String> reason(Verdict verdict) {
+    return switch (verdict) {
+      case Verdict.Valid _ -> Optional.empty();
+      case Verdict.Invalid invalid -> Optional.of(invalid.counterexample().reason());
+      case Verdict.Undecided undecided -> Optional.of(undecided.reason());
+    };
+  }
+
+  /// Returns the procedures that have decided a verdict.
+  static List<String> procedures(Verdict verdict) {
+    return switch (verdict) {
+      case Verdict.Valid valid ->
+          valid.certificates().stream().map(Verdict.Certificate::procedure).distinct().toList();
+      case Verdict.Invalid invalid -> List.of(invalid.counterexample().procedure());
+      case Verdict.Undecided _ -> List.of();
+    };
   }
 }

@@ -7,6 +7,7 @@ import dev.labrys.history.Omission;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -24,13 +25,13 @@ final class WitnessFigure {
   /// How long a fault is assumed to matter after it was healed.
   private static final long AFTERMATH_NANOS = 2_000_000_000L;
 
-  private static final int WIDTH = 1100;
+  static final int WIDTH = 1100;
   private static final int ROW_HEIGHT = 52;
 
   /// The right edge of the space for arrows, and the left one of that for bars.
-  private static final int ARROWS_END = 190;
+  static final int ARROWS_END = 190;
 
-  private static final int BARS_START = 270;
+  static final int BARS_START = 270;
 
   private final Witness witness;
   private final List<Omission> omissions;
@@ -62,7 +63,7 @@ final class WitnessFigure {
 
   /// Returns as many of the first items as a report shows.
   static <T> List<T> limit(List<T> items) {
-    return items.subList(0, Math.min(MAX_ITEMS, items.size()));
+    return DisplayText.first(MAX_ITEMS, items);
   }
 
   /// Returns the sentences that say why the edges prove a violation.
@@ -141,30 +142,19 @@ final class WitnessFigure {
     return "read list " + parts.get(1).brief() + (hasResult ? " -> " + result : "");
   }
 
-  /// Returns a section of a page.
-  String card() {
-    return """
-    <section class="card witness">
-    <h2>%s: %s</h2>
-    <p class="hint">This violates %s, and every level that implies it.</p>
-    %s<p>%s</p>
-    %s</section>
-    """
-        .formatted(
-            witness.name(),
-            Html.escape(witness.description()),
-            witness.level(),
-            limit(witness.cases()).stream().map(this::figure).collect(Collectors.joining()),
-            conclusion(witness),
-            limit(witness.evidence()).stream().map(this::citation).collect(Collectors.joining()));
+  /// The row of an operation or a fault. `y` is its middle.
+  record Bar(String name, String kind, int fromX, int toX, int y, String label, String tooltip) {}
+
+  /// An arc between two rows, which reaches to the left.
+  record Arrow(int fromY, int toY, int reach, String label) {}
+
+  record Drawing(List<Bar> bars, List<Arrow> arrows) {
+    int height() {
+      return bars.size() * ROW_HEIGHT + 8;
+    }
   }
 
-  private String citation(Operation reader) {
-    return "<p class=\"hint\">%s (%s)</p>\n"
-        .formatted(Witness.label(reader.index()), Html.escape(describe(reader)));
-  }
-
-  private String figure(Witness.Case each) {
+  Drawing draw(Witness.Case each) {
     List<Witness.Edge> edges = limit(each.edges());
     List<Operation> operations =
         witness.operations().stream()
@@ -174,31 +164,24 @@ final class WitnessFigure {
                         edge -> edge.from() == operation.index() || edge.to() == operation.index()))
             .toList();
     List<Integer> rows = operations.stream().map(Operation::index).toList();
-    StringBuilder drawing = new StringBuilder(bars(operations));
-    StringBuilder sentences = new StringBuilder();
-    for (int i = 0; i < edges.size(); i++) {
-      Witness.Edge edge = edges.get(i);
-      drawing.append(
-          arrow(rows.indexOf(edge.from()), rows.indexOf(edge.to()), rows.size(), i + 1, edge));
-      sentences.append(
-          "<li>%s</li>\n".formatted(Html.escape(DisplayText.sentence(edge.reason(), TEXT_LIMIT))));
+    List<Arrow> arrows = new ArrayList<>();
+    for (Witness.Edge edge : edges) {
+      int from = rows.indexOf(edge.from());
+      int to = rows.indexOf(edge.to());
+      // An arc is wider for distant rows, and for the way back.
+      int reach = 30 + 50 * Math.abs(to - from) / rows.size() + (to < from ? 80 : 0);
+      int offset = to < from ? 8 : to == from ? -10 : 6;
+      arrows.add(
+          new Arrow(
+              middle(from) + offset,
+              middle(to) - offset,
+              reach,
+              arrows.size() + 1 + ". " + edge.dependency()));
     }
-    return """
-    %s<div class="scroll" tabindex="0" role="group" aria-label="Drawing">\
-    <svg viewBox="0 0 %d %d" role="img" aria-label="The operations, and the edges that are listed below">
-    %s</svg></div>
-    <ol>
-    %s</ol>
-    """
-        .formatted(
-            each.condition().map("<h3>%s</h3>\n"::formatted).orElse(""),
-            WIDTH,
-            (rows.size() + faults.size()) * ROW_HEIGHT + 8,
-            drawing,
-            sentences);
+    return new Drawing(bars(operations), arrows);
   }
 
-  private String bars(List<Operation> operations) {
+  private List<Bar> bars(List<Operation> operations) {
     List<Long> times =
         LongStream.concat(
                 operations.stream()
@@ -208,26 +191,31 @@ final class WitnessFigure {
             .sorted()
             .boxed()
             .toList();
-    StringBuilder bars = new StringBuilder();
-    int row = 0;
+    List<Bar> bars = new ArrayList<>();
     for (Operation operation : operations) {
-      bars.append(
-          "<text class=\"name\" x=\"%d\" y=\"%d\">%s</text>"
-              .formatted(ARROWS_END + 8, middle(row) + 5, Witness.label(operation.index())));
-      bars.append(
-          bar(
-              row++,
+      bars.add(
+          new Bar(
+              Witness.label(operation.index()),
+              operation.isOk() ? "ok" : operation.mayHaveHappened() ? "unknown" : "failed",
               x(times, operation.callTime()),
               x(times, endTime(operation)),
-              operation.isOk() ? "ok" : operation.mayHaveHappened() ? "unknown" : "failed",
+              middle(bars.size()),
               describe(operation, false, LABEL_LIMIT),
               describe(operation)));
     }
     for (FaultInterval fault : faults) {
       String label = DisplayText.text(describe(fault), LABEL_LIMIT);
-      bars.append(bar(row++, x(times, fault.from()), x(times, fault.to()), "fault", label, label));
+      bars.add(
+          new Bar(
+              "",
+              "fault",
+              x(times, fault.from()),
+              x(times, fault.to()),
+              middle(bars.size()),
+              label,
+              label));
     }
-    return bars.toString();
+    return bars;
   }
 
   /// An operation with an unknown outcome may take effect at any later time.
@@ -240,49 +228,6 @@ final class WitnessFigure {
   private static int x(List<Long> times, long time) {
     return BARS_START
         + (WIDTH - 10 - BARS_START) * times.indexOf(time) / Math.max(1, times.size() - 1);
-  }
-
-  private static String bar(int row, int from, int to, String kind, String label, String tooltip) {
-    return """
-    <g><title>%s</title><rect class="%s" x="%d" y="%d" width="%d" height="14" rx="4"/>\
-    <text x="%d" y="%d">%s</text></g>
-    """
-        .formatted(
-            Html.escape(tooltip),
-            kind,
-            from,
-            middle(row) + 4,
-            Math.max(4, to - from),
-            BARS_START,
-            middle(row) - 3,
-            Html.escape(label));
-  }
-
-  /// Returns an arc between two rows. It is wider for distant rows, and for the way back.
-  private static String arrow(int from, int to, int rows, int number, Witness.Edge edge) {
-    int reach = 30 + 50 * Math.abs(to - from) / rows + (to < from ? 80 : 0);
-    int start = middle(from) + (to < from ? 8 : to == from ? -10 : 6);
-    int end = middle(to) + (to < from ? -8 : to == from ? 10 : -6);
-    int turn = ARROWS_END - reach * 4 / 3;
-    return """
-    <path class="edge" d="M%d %d C%d %d %d %d %d %d"/><path class="head" d="M%d %d l-9 -5 v10 z"/>\
-    <text class="number" x="%d" y="%d">%d. %s</text>
-    """
-        .formatted(
-            ARROWS_END,
-            start,
-            turn,
-            start,
-            turn,
-            end,
-            ARROWS_END - 8,
-            end,
-            ARROWS_END,
-            end,
-            ARROWS_END - reach,
-            (start + end) / 2 + 4,
-            number,
-            edge.dependency());
   }
 
   private static int middle(int row) {

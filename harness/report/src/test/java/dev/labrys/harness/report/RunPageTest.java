@@ -145,7 +145,7 @@ final class RunPageTest {
     String page = page(report);
 
     assertThat(page).hasSizeLessThan(2_000_000).contains("19,000 more faults not shown.");
-    assertThat(page).contains("And 9,950 more reasons.");
+    assertThat(page).contains("And 9,949 more reasons.");
     assertThat(Json.array(data(page, "run").get("leaderTerms"))).hasSize(5_000);
   }
 

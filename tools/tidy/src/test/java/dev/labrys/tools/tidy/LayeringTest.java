@@ -320,7 +320,7 @@ final class LayeringTest {
                   "com.fasterxml.jackson.annotation",
                   "tools.jackson.."),
               may("harness.junit", "history", "checker", "harness.report", "org.opentest4j"),
-              may("harness.report", "history", "checker", "tools.jackson.core..")));
+              may("harness.report", "gg.jte..", "history", "checker", "tools.jackson.core..")));
 
   private static final long MAX_FILES_PER_PACKAGE = 43;
 

@@ -1,5 +1,8 @@
+<%-- The timeline of operations. --%>
+@import gg.jte.Content
+@param Content title
 <section id="stage" class="card stage" aria-labelledby="stagetitle" hidden>
-{{title}}
+${title}
 <div class="controls">
 <div id="views" class="segments" role="group" aria-label="View">
 <button type="button" id="view-minimal" aria-pressed="true">Counterexample <span id="minimalcount" class="count"></span></button>
