@@ -287,10 +287,9 @@ public final class Fault {
   /// @param isConfirmed whether the cluster confirmed that the fault was in force
   public Phrases phrases(boolean isConfirmed) {
     FaultDefinition definition = kind.definition();
-    return definition
-        .unconfirmedPhrases
-        .filter(_ -> !isConfirmed)
-        .orElseGet(() -> definition.phrases.apply(this));
+    return isConfirmed || definition.unconfirmedPhrases.isEmpty()
+        ? definition.phrases.apply(this)
+        : definition.unconfirmedPhrases.get();
   }
 
   /// Returns the text form of each option, such as `delay=1s`.

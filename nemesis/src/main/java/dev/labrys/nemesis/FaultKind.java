@@ -351,8 +351,7 @@ public enum FaultKind {
       define("Removes the target from the membership for good; healing does not add it again")
           .targets(LEADER, ONE)
           .needs(Capability.CHANGE_MEMBERS)
-          // Only a simulated cluster may be left changed.
-          .needs(Capability.OBSERVE_STEPS)
+          .needs(Capability.RETIRE_NODES)
           .effects(FaultEffect.CHANGES_MEMBERSHIP, FaultEffect.RETIRES_NODE)
           .resolvedBy(TargetResolver::notAllNodes)
           .state((fault, state) -> state.remove(fault.nodes()))

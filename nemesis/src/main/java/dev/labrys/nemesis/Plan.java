@@ -376,7 +376,9 @@ public record Plan(List<Step> steps, Ending ending) {
   public Optional<Plan> withoutStep(int position) {
     AtomicInteger next = new AtomicInteger();
     List<Step> rest =
-        rewrite(steps, task -> Optional.of(task).filter(_ -> next.getAndIncrement() != position));
+        rewrite(
+            steps,
+            task -> next.getAndIncrement() != position ? Optional.of(task) : Optional.empty());
     return next.get() > position ? Optional.of(new Plan(rest, ending)) : Optional.empty();
   }
 

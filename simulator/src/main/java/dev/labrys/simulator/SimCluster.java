@@ -90,8 +90,9 @@ public final class SimCluster
             .without(Capability.STALL_THREADS, "this needs a simulated binary")
             .probed(
                 Capability.OBSERVE_FILES,
-                Optional.of("this needs simulated servers")
-                    .filter(_ -> !features.contains(Feature.PROCESS)))
+                features.contains(Feature.PROCESS)
+                    ? Optional.empty()
+                    : Optional.of("this needs simulated servers"))
             .probed(
                 Set.of(Capability.RUN_COMMANDS, Capability.CHANGE_VERSIONS),
                 Optional.of("this needs processes or containers"))

@@ -236,7 +236,7 @@ public final class Simulation implements AutoCloseable {
 
   /// Returns the driver, if the nodes are [processes][Feature#PROCESS].
   public Optional<Nodes> processes() {
-    return Optional.of(adapter).filter(_ -> features.contains(Feature.PROCESS));
+    return features.contains(Feature.PROCESS) ? Optional.of(adapter) : Optional.empty();
   }
 
   Situations situations() {

@@ -32,6 +32,7 @@ public enum Capability {
   CHANGE_MEMBERS(
       "remove a node from the cluster and add it again",
       "'members' under 'admin' in the system file"),
+  RETIRE_NODES("remove a node for good", Needs.SIMULATION),
   DEMOTE_VOTERS("make a voter a learner", Needs.SIMULATED_LIBRARY),
   START_ELECTIONS("make a node start an election", Needs.SIMULATED_LIBRARY),
   TAKE_SNAPSHOTS("make a node take a snapshot", "'snapshot' under 'admin' in the system file"),

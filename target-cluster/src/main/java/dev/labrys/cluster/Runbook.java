@@ -254,14 +254,16 @@ public record Runbook(
     return Capabilities.none()
         .probed(
             Capability.RUN_COMMANDS,
-            Optional.of(
+            commands.isEmpty()
+                ? Optional.of(
                     "this needs 'commands' in the system file that apply to these settings, or a"
                         + " NodeFault in --java")
-                .filter(_ -> commands.isEmpty()))
+                : Optional.empty())
         .probed(
             Capability.CHANGE_VERSIONS,
-            Optional.of("this needs the setting 'upgrade-to' or 'downgrade-to'")
-                .filter(_ -> versions.isEmpty()));
+            versions.isEmpty()
+                ? Optional.of("this needs the setting 'upgrade-to' or 'downgrade-to'")
+                : Optional.empty());
   }
 
   /// Performs `steps` in order, and repeats each until it succeeds.

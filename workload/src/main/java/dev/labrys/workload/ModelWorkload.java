@@ -116,11 +116,14 @@ record ModelWorkload(
   @Override
   public Optional<Check> checkAt(Level level) {
     if (model().equals("list-append")) {
-      return Optional.of(Check.atLevel(level)).filter(_ -> Level.TRANSACTIONAL.contains(level));
+      return Level.TRANSACTIONAL.contains(level)
+          ? Optional.of(Check.atLevel(level))
+          : Optional.empty();
     }
-    return level.permitsStaleReads()
-        ? Optional.of(Check.atLevel(level)).filter(_ -> model().equals("register"))
-        : Optional.of(check);
+    if (!level.permitsStaleReads()) {
+      return Optional.of(check);
+    }
+    return model().equals("register") ? Optional.of(Check.atLevel(level)) : Optional.empty();
   }
 
   /// Drains a queue, and reads a log to its end.

@@ -89,7 +89,7 @@ public record Workloads(List<Workload> members) {
   public List<String> names() {
     return Stream.concat(
             members.stream().map(Workload::name),
-            Stream.of(DEFAULT).filter(_ -> !mixture().isEmpty()))
+            mixture().isEmpty() ? Stream.empty() : Stream.of(DEFAULT))
         .toList();
   }
 

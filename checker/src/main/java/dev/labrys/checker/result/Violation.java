@@ -64,47 +64,55 @@ public record Violation(
   public enum Kind {
     /// An acknowledged write was never overwritten, and the final reads of the cluster or of a
     /// leader do not return it.
-    LOST_WRITE("lost write"),
+    LOST_WRITE("lost write", Category.SAFETY),
     /// The internal state of the nodes violates an invariant of Raft.
-    INVARIANT("invariant violation"),
+    INVARIANT("invariant violation", Category.SAFETY),
     /// At the end of a run, a replica has different data than the cluster or another replica.
-    DIVERGED_REPLICA("diverged replica"),
+    DIVERGED_REPLICA("diverged replica", Category.SAFETY),
     /// A stored value is not in the format in which clients write.
-    CORRUPT_VALUE("corrupt value"),
+    CORRUPT_VALUE("corrupt value", Category.SAFETY),
     /// A read returned the value of a write that was reported as failed.
-    ABORTED_READ("aborted read"),
+    ABORTED_READ("aborted read", Category.SAFETY),
     /// A read returned a value that had already been replaced.
-    STALE_READ("stale read"),
+    STALE_READ("stale read", Category.SAFETY),
     /// The history breaks a [Rule] of its workload, whose name is the property.
-    GUARANTEE("broken guarantee"),
+    GUARANTEE("broken guarantee", Category.SAFETY),
     /// Any other history that the model does not allow.
-    INCONSISTENT_HISTORY("inconsistent history"),
+    INCONSISTENT_HISTORY("inconsistent history", Category.SAFETY),
     /// A node repeatedly failed to restart after a fault that it must tolerate.
-    FAILED_RESTART("failed restart"),
+    FAILED_RESTART("failed restart", Category.NODE_FAILURE),
     /// A node exited, and no fault explains it.
-    CRASH("crash"),
+    CRASH("crash", Category.NODE_FAILURE),
     /// Nodes keep exchanging messages or firing timers while time hardly advances.
-    LIVELOCK("livelock"),
+    LIVELOCK("livelock", Category.NODE_FAILURE),
     /// A node never finishes handling an input.
-    HANG("hang"),
+    HANG("hang", Category.NODE_FAILURE),
     /// A node has used up its memory, files or timers, as by a leak.
-    RESOURCE_EXHAUSTION("resource exhaustion"),
+    RESOURCE_EXHAUSTION("resource exhaustion", Category.NODE_FAILURE),
     /// Clients were not served within the recovery bound, although a majority was healthy.
-    NO_RECOVERY("no recovery"),
+    NO_RECOVERY("no recovery", Category.LIVENESS),
     /// Entries were not committed, or not applied by all nodes, within the recovery bound.
-    STUCK_REPLICA("stuck replica"),
+    STUCK_REPLICA("stuck replica", Category.LIVENESS),
     /// A healthy cluster kept replacing its leader.
-    UNSTABLE_LEADERSHIP("unstable leadership"),
+    UNSTABLE_LEADERSHIP("unstable leadership", Category.LIVENESS),
     /// An admin operation kept failing on a healthy cluster for longer than the recovery bound.
-    FAILED_ADMIN_OPERATION("failed admin operation"),
+    FAILED_ADMIN_OPERATION("failed admin operation", Category.LIVENESS),
     /// A running node of a healthy cluster left a request unanswered, although it promises to
     /// answer every request.
-    UNANSWERED_REQUEST("unanswered request");
+    UNANSWERED_REQUEST("unanswered request", Category.LIVENESS);
+
+    private enum Category {
+      SAFETY,
+      NODE_FAILURE,
+      LIVENESS
+    }
 
     private final String label;
+    private final Category category;
 
-    Kind(String label) {
+    Kind(String label, Category category) {
       this.label = label;
+      this.category = category;
     }
 
     /// Returns the name that reports use.
@@ -114,7 +122,7 @@ public record Violation(
 
     /// Returns whether data or the state of a node was wrong, as opposed to a node failing.
     public boolean isSafety() {
-      return compareTo(INCONSISTENT_HISTORY) <= 0;
+      return category == Category.SAFETY;
     }
 
     /// Returns whether a client has seen the violation, and not only an observer of the nodes.
@@ -126,7 +134,7 @@ public record Violation(
 
     /// Returns whether the cluster only failed to make progress.
     public boolean isLiveness() {
-      return compareTo(NO_RECOVERY) >= 0;
+      return category == Category.LIVENESS;
     }
   }
 

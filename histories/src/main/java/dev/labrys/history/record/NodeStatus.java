@@ -14,6 +14,9 @@ public record NodeStatus(boolean isLeader, long term, Log log, OptionalLong hash
   /// The term of a node that reports only its role.
   public static final long NO_TERM = -1;
 
+  /// An index or a term of the log that the node does not report.
+  private static final long UNKNOWN = -1;
+
   public NodeStatus(boolean isLeader, long term, Log log) {
     this(isLeader, term, log, OptionalLong.empty());
   }
@@ -22,7 +25,7 @@ public record NodeStatus(boolean isLeader, long term, Log log, OptionalLong hash
   ///
   /// @param committed the commit index; -1 if unknown
   public NodeStatus(boolean isLeader, long term, long committed) {
-    this(isLeader, term, new Log(committed, -1, -1, -1, -1));
+    this(isLeader, term, new Log(committed, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN));
   }
 
   /// Returns whether the node reports its term.

@@ -65,7 +65,8 @@ public final class RunEvents {
 
   private void onPoll(long nanos, Entry.Polled polled) {
     String node = polled.node();
-    Optional<NodeStatus> status = polled.status().filter(_ -> polled.state() == NodeState.RUNNING);
+    Optional<NodeStatus> status =
+        polled.state() == NodeState.RUNNING ? polled.status() : Optional.empty();
     polled.status().ifPresent(_ -> nodesWithStatus.add(node));
     Condition condition =
         switch (polled.state()) {

@@ -75,7 +75,9 @@ public record RunRecord(RunHistory history, RunEvents events, Optional<Path> nod
       throw new DamagedRecordException(files.nodeEvents(), "the file is missing");
     }
     return new RunRecord(
-        history.build(), events, Optional.of(files.nodeEvents()).filter(_ -> hasNodeEvents));
+        history.build(),
+        events,
+        hasNodeEvents ? Optional.of(files.nodeEvents()) : Optional.empty());
   }
 
   private static OptionalLong writtenNodeEvents(RunEvents events) {

@@ -85,7 +85,7 @@ public final class BinaryProcess implements ServerProcess {
     return servers
         .with(Capability.STALL_THREADS)
         .probed(
-            Set.of(Capability.OBSERVE_STEPS, Capability.CLASSIFY_MESSAGES),
+            Set.of(Capability.OBSERVE_STEPS, Capability.RETIRE_NODES, Capability.CLASSIFY_MESSAGES),
             Optional.of("the simulator sees only the packets of a binary"));
   }
 

@@ -25,8 +25,9 @@ public final class ServerCapabilities {
       all =
           all.probed(
               admin,
-              Optional.of("the field 'admin' does not list that request")
-                  .filter(_ -> !program.offers().contains(admin)));
+              program.offers().contains(admin)
+                  ? Optional.empty()
+                  : Optional.of("the field 'admin' does not list that request"));
     }
     return all.with(program.runbook().capabilities());
   }

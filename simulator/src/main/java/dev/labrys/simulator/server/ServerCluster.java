@@ -447,7 +447,8 @@ public final class ServerCluster
 
     private Optional<NodeStatus> ask(Duration timeout) {
       Server asked = server();
-      return program.status(this, timeout).filter(_ -> !asked.stopped.isDone());
+      Optional<NodeStatus> status = program.status(this, timeout);
+      return asked.stopped.isDone() ? Optional.empty() : status;
     }
 
     private void changeRole(NodeStatus reported) {

@@ -309,9 +309,11 @@ final class NodeContainer implements MachineNode {
         return Optional.empty();
       }
       OptionalInt code =
-          found.filter(_ -> !isRunning).map(ContainerState::getExitCodeLong).stream()
-              .mapToInt(Math::toIntExact)
-              .findFirst();
+          isRunning
+              ? OptionalInt.empty()
+              : found.map(ContainerState::getExitCodeLong).stream()
+                  .mapToInt(Math::toIntExact)
+                  .findFirst();
       boolean isMemoryKill = !isRunning && found.filter(NodeContainer::isMemoryKill).isPresent();
       return Optional.of(new UnexpectedExit(code, isMemoryKill, log.tailWithStackTraces()));
     } catch (IOException e) {

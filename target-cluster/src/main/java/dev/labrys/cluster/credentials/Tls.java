@@ -79,8 +79,9 @@ public record Tls(
     ServerVerifier verifier = new ServerVerifier(tls);
     boolean isAccepted = isAccepted(tls.context(verifier), host, port);
     if (used.isEmpty()) {
-      return Optional.of("the node expects TLS: add 'tls' to the cluster file")
-          .filter(_ -> verifier.hasSeenCertificate());
+      return verifier.hasSeenCertificate()
+          ? Optional.of("the node expects TLS: add 'tls' to the cluster file")
+          : Optional.empty();
     }
     if (isAccepted) {
       return Optional.empty();

@@ -135,13 +135,14 @@ final class PodNode implements ExistingNode, Closeable {
 
   private UnexpectedExit exitOf(PodView exited) {
     Optional<ContainerStateTerminated> end =
-        exited
-            .status()
-            .filter(_ -> !isGone)
-            .map(status ->
-                status.getState().getTerminated() == null
-                    ? status.getLastState().getTerminated()
-                    : status.getState().getTerminated());
+        isGone
+            ? Optional.empty()
+            : exited
+                .status()
+                .map(status ->
+                    status.getState().getTerminated() == null
+                        ? status.getLastState().getTerminated()
+                        : status.getState().getTerminated());
     return new UnexpectedExit(
         end.stream().mapToInt(ContainerStateTerminated::getExitCode).findFirst(),
         end.filter(each -> "OOMKilled".equals(each.getReason())).isPresent(),

@@ -49,7 +49,7 @@ public final class Rejoins {
 
   /// Returns whether a node must not be started, because it has been removed or may have been.
   public boolean isAbsent(NodeId node) {
-    return absent.getOrDefault(node, Stage.ADDED).compareTo(Stage.ADDED) < 0;
+    return absent.get(node) == Stage.LEAVING || absent.get(node) == Stage.REMOVED;
   }
 
   /// See [Cluster.Membership#members]. A removal that has begun is completed even if the node is

@@ -191,12 +191,14 @@ final class NodeProcess implements MachineNode {
   /// A node whose host is lost has not been seen to exit.
   @Override
   public Optional<UnexpectedExit> exit() {
-    return Optional.ofNullable(session)
-        .flatMap(NodeSession::exit)
-        .filter(_ -> !home.lease().isLost())
-        .map(exit ->
-            new UnexpectedExit(
-                OptionalInt.of(exit.code()), exit.isMemoryKill(), log.tailWithStackTraces()));
+    Optional<NodeSession.Exit> ended = Optional.ofNullable(session).flatMap(NodeSession::exit);
+    // A lost lease ends the node, so it is examined second.
+    if (home.lease().isLost()) {
+      return Optional.empty();
+    }
+    return ended.map(exit ->
+        new UnexpectedExit(
+            OptionalInt.of(exit.code()), exit.isMemoryKill(), log.tailWithStackTraces()));
   }
 
   @Override

@@ -59,9 +59,10 @@ public final class ProcessLeftovers implements Leftovers {
     ProcessHandle self = ProcessHandle.current();
     Map<RunTag, List<ProcessHandle>> found = new LinkedHashMap<>();
     for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
-      ownerOf(process)
-          .filter(_ -> !process.equals(self))
-          .ifPresent(owner -> found.computeIfAbsent(owner, _ -> new ArrayList<>()).add(process));
+      if (!process.equals(self)) {
+        ownerOf(process)
+            .ifPresent(owner -> found.computeIfAbsent(owner, _ -> new ArrayList<>()).add(process));
+      }
     }
     return found;
   }

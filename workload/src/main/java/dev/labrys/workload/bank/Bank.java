@@ -60,7 +60,7 @@ public final class Bank implements Workload, KeyedScript {
   @Override
   public Optional<Check> checkAt(Level level) {
     Check check = review -> review.byKey().forEach(bank -> check(bank, level, review));
-    return Optional.of(check).filter(_ -> level.implies(Level.SNAPSHOT_ISOLATION));
+    return level.implies(Level.SNAPSHOT_ISOLATION) ? Optional.of(check) : Optional.empty();
   }
 
   @Override

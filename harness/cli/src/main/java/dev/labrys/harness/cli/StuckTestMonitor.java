@@ -64,9 +64,9 @@ final class StuckTestMonitor {
   }
 
   private static Optional<StackTraceElement> simulatedUserFrame(StackTraceElement[] stack) {
-    return JavaCode.frameIn(stack)
-        .filter(_ ->
-            Stream.of(stack)
-                .anyMatch(frame -> frame.getClassName().equals(SimulatedRun.class.getName())));
+    return Stream.of(stack)
+            .anyMatch(frame -> frame.getClassName().equals(SimulatedRun.class.getName()))
+        ? JavaCode.frameIn(stack)
+        : Optional.empty();
   }
 }

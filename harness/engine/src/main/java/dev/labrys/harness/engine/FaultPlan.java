@@ -98,8 +98,10 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
 
   /// Returns the selections of `--faults`; none if the user has written a plan.
   List<RandomFaults> selections() {
+    if (!plan.ending().isOpen()) {
+      return List.of();
+    }
     return plan.steps().stream()
-        .filter(_ -> plan.ending().isOpen())
         .flatMap(step ->
             step.task() instanceof Plan.Task.Random random
                 ? random.faults().stream()

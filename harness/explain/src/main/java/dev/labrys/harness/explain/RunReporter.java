@@ -331,16 +331,13 @@ public final class RunReporter {
       long nextFault =
           Objects.requireNonNullElse(starts.ceiling(window.toNanos()), events.loadEndNanos());
       boolean isMeasured = window.hasClients() && (isJudged || nanos <= nextFault - opened);
-      change
-          .filter(_ -> window.hasClients())
-          .map(last ->
-              new RunReport.Recovery(
-                  last.getValue(), isMeasured ? nanos : nextFault - opened, !isMeasured))
-          .ifPresent(recovery ->
-              recoveries.merge(
-                  recovery.fault(),
-                  recovery,
-                  BinaryOperator.maxBy(Comparator.comparingLong(RunReport.Recovery::nanos))));
+      if (change.isPresent() && window.hasClients()) {
+        int fault = change.get().getValue();
+        recoveries.merge(
+            fault,
+            new RunReport.Recovery(fault, isMeasured ? nanos : nextFault - opened, !isMeasured),
+            BinaryOperator.maxBy(Comparator.comparingLong(RunReport.Recovery::nanos)));
+      }
       windows.add(
           new RunReport.Window(
               new Interval(window.fromNanos(), window.toNanos()),

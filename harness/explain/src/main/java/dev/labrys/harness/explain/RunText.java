@@ -213,11 +213,12 @@ public final class RunText {
     boolean hasReads =
         report.history().operations().stream()
             .anyMatch(operation -> operation.callTime() >= report.audit().fromNanos());
-    return Optional.of(
+    return hasReads
+        ? Optional.of(
             report.audit().coversAllReplicas()
                 ? "the final data"
                 : "the final data (but not of every replica)")
-        .filter(_ -> hasReads);
+        : Optional.empty();
   }
 
   private void addNotes() {

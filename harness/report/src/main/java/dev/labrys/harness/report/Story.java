@@ -1,6 +1,7 @@
 package dev.labrys.harness.report;
 
 import dev.labrys.checker.result.Violation;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -122,6 +123,24 @@ public record Story(
       long polledNanos) {
     public static final long ABSENT = -1;
     public static final long COMPACTED = -2;
+
+    /// A term, an index or a time that the node does not report.
+    public static final long UNKNOWN = -1;
+
+    /// Returns a node of which only a poll is known, with `columns` empty places for its log.
+    public static Replica polled(String role, long term, int columns, long polledNanos) {
+      return new Replica(
+          role,
+          term,
+          (int) UNKNOWN,
+          UNKNOWN,
+          UNKNOWN,
+          UNKNOWN,
+          UNKNOWN,
+          "",
+          Collections.nCopies(columns, ABSENT),
+          polledNanos);
+    }
 
     /// Returns everything but the log: `leader, term 2, commit 5`.
     public String describe() {

@@ -428,7 +428,7 @@ final class Builds implements AutoCloseable {
     return Stream.concat(
             preparation.programs().keySet().stream()
                 .flatMap(name -> ExternalCommand.find(name).stream()),
-            JavaCode.runnerClassPath().filter(_ -> preparation.uses("labrys-classpath")))
+            preparation.uses("labrys-classpath") ? JavaCode.runnerClassPath() : Stream.empty())
         .map(file -> file + "@" + file.toFile().lastModified())
         .collect(Collectors.joining(" "));
   }

@@ -293,12 +293,13 @@ final class DescribedProgram
   @Override
   public Optional<String> version(Function<String, Address> ports) {
     // The command runs on this machine, so it says nothing about an existing cluster.
-    return Optional.of(runbook.initial())
-        .filter(_ -> system.deployment() != Deployment.RUNNING)
-        .flatMap(launcher::printedVersion)
+    if (system.deployment() == Deployment.RUNNING) {
+      return statuses.field("version");
+    }
+    return launcher
+        .printedVersion(runbook.initial())
         .or(() -> statuses.field("version"))
-        .or(() ->
-            launcher.installedNumber().filter(_ -> system.deployment() != Deployment.RUNNING));
+        .or(launcher::installedNumber);
   }
 
   @Override
@@ -564,10 +565,9 @@ final class DescribedProgram
     placeholders.put(
         "node-admin",
         List.of(
-            setup
-                .filter(_ -> ports().contains(ADMIN_PORT))
-                .map(own -> own.direct(ADMIN_PORT).toString())
-                .orElse("")));
+            setup.isPresent() && ports().contains(ADMIN_PORT)
+                ? setup.get().direct(ADMIN_PORT).toString()
+                : ""));
     return file.gateway().orElseThrow().fill(placeholders);
   }
 

@@ -5,6 +5,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.credentials.Tls;
 import dev.labrys.cluster.keyvalue.http.HttpResponse;
 import dev.labrys.cluster.keyvalue.http.HttpTranslator;
 import dev.labrys.cluster.keyvalue.line.Dialer;
@@ -46,16 +47,14 @@ final class Endpoints implements Closeable {
   Endpoints(Recipe file, SystemSettings system, Dialer transport) {
     this.file = file;
     this.system = system;
+    boolean speaksHttp =
+        file.server().http().hasRequests()
+            || file.variants().stream().anyMatch(role -> role.server().leader().isPresent());
+    Optional<Tls> tls = system.credentials().tls();
     Dialer secured =
-        system
-            .credentials()
-            .tls()
-            .filter(_ ->
-                file.server().http().hasRequests()
-                    || file.variants().stream()
-                        .anyMatch(role -> role.server().leader().isPresent()))
-            .<Dialer>map(tls -> new SocketDialer(Optional.of(tls.context())))
-            .orElse(transport);
+        speaksHttp && tls.isPresent()
+            ? new SocketDialer(Optional.of(tls.get().context()))
+            : transport;
     this.http =
         new HttpTranslator(
             file.server().http(), secured, system.options().values(), system.credentials());

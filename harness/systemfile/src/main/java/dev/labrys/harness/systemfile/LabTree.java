@@ -231,7 +231,8 @@ record LabTree(Path directory, Language language, Part implemented) {
             .filter(part -> part.compareTo(Part.parse(settings.text(SETTING))) > 0)
             .map(part -> "%s (3%s)".formatted(part.title, part))
             .collect(Collectors.joining(", "));
-    return Optional.of("not tested: %s; use --set through=PART".formatted(parts))
-        .filter(_ -> !parts.isEmpty());
+    return parts.isEmpty()
+        ? Optional.empty()
+        : Optional.of("not tested: %s; use --set through=PART".formatted(parts));
   }
 }

@@ -336,8 +336,10 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
   /// Returns what the `version` command prints. It runs on this machine, so it says nothing about
   /// an image.
   Optional<String> printedVersion(Release release) {
+    if (!image.isEmpty()) {
+      return Optional.empty();
+    }
     return file.version()
-        .filter(_ -> image.isEmpty())
         .map(command -> {
           try {
             String output =

@@ -43,8 +43,9 @@ record Preparation(
   /// Returns the Maven coordinates of the libraries.
   List<String> coordinates(Map<String, List<String>> values) {
     Stream<Template> tools =
-        coverage.filter(_ -> CoverageTool.isEnabled(values)).stream()
-            .flatMap(tool -> tool.libraries().stream());
+        coverage.isPresent() && CoverageTool.isEnabled(values)
+            ? coverage.get().libraries().stream()
+            : Stream.empty();
     return Stream.concat(libraries.stream(), tools).map(library -> library.text(values)).toList();
   }
 

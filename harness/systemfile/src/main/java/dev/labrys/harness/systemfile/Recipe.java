@@ -83,10 +83,11 @@ record Recipe(
 
   /// Returns the Java client, if it also launches the nodes.
   Optional<ProgramFactory> factory() {
-    return client
-        .filter(_ -> driver == DriverName.BUILT_IN)
-        .map(named ->
-            ((JavaClient.Named) named).create(ProgramFactory.class, Recipe.class.getClassLoader()));
+    if (driver != DriverName.BUILT_IN) {
+      return Optional.empty();
+    }
+    return client.map(named ->
+        ((JavaClient.Named) named).create(ProgramFactory.class, Recipe.class.getClassLoader()));
   }
 
   /// Returns whether the simulator runs the `start` command.
@@ -143,8 +144,10 @@ record Recipe(
   /// Returns the value of [Fixes#SETTING] in the form that nodes get; empty if the settings select
   /// the library without patches.
   Optional<String> fixesForNodes(Settings settings) {
+    if (!isPatchable()) {
+      return Optional.empty();
+    }
     return Optional.ofNullable(settings.values().get(Fixes.SETTING))
-        .filter(_ -> isPatchable())
         .map(text -> text.equals(Fixes.WATCHED) ? text : Fixes.of(settings, bugs()).toString());
   }
 

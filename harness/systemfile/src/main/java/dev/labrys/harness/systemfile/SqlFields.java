@@ -83,7 +83,7 @@ record SqlFields(Template driver, Template url, YamlFields fields) implements Ja
 
   /// Returns the Maven coordinates of the driver, unless it is a file.
   Optional<Template> library() {
-    return Optional.of(driver).filter(_ -> !driver.words().getLast().endsWith(".jar"));
+    return driver.words().getLast().endsWith(".jar") ? Optional.empty() : Optional.of(driver);
   }
 
   @Override

@@ -64,8 +64,10 @@ final class StaticFields {
 
   /// Returns the superclass and the interfaces with default methods, if they need initialization.
   private Stream<String> initializedBefore(ClassModel type) {
+    if (type.flags().has(AccessFlag.INTERFACE)) {
+      return Stream.empty();
+    }
     return supertypes(type)
-        .filter(_ -> !type.flags().has(AccessFlag.INTERFACE))
         .filter(parent ->
             parent.methods().stream()
                 .anyMatch(

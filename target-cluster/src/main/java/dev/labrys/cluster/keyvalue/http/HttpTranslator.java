@@ -99,7 +99,7 @@ public final class HttpTranslator implements Dialer {
     }
     values.put(HttpMapping.UNIQUE, Long.toString(requests.incrementAndGet()));
     Optional<HttpMapping.Call> creation =
-        mapping.call(HttpMapping.CREATE).filter(_ -> NO_VALUE.equals(values.get("old")));
+        NO_VALUE.equals(values.get("old")) ? mapping.call(HttpMapping.CREATE) : Optional.empty();
     Optional<HttpMapping.Call> call = creation.or(() -> mapping.call(name));
     if (call.isEmpty()) {
       return "fail unsupported: the field 'http' has no entry '%s'".formatted(name);
@@ -227,20 +227,21 @@ public final class HttpTranslator implements Dialer {
         return require(input.at(name.substring("input".length())), "the input has no " + name);
       }
       Optional<String> login =
-          credentials
-              .login()
-              .filter(_ -> HttpMapping.LOGIN.contains(name))
-              .map(user ->
-                  switch (name) {
-                    case "user" -> user.user();
-                    case "password" -> user.password().get();
-                    default ->
-                        "Basic "
-                            + Base64.getEncoder()
-                                .encodeToString(
-                                    (user.user() + ":" + user.password().get())
-                                        .getBytes(StandardCharsets.UTF_8));
-                  });
+          !HttpMapping.LOGIN.contains(name)
+              ? Optional.empty()
+              : credentials
+                  .login()
+                  .map(user ->
+                      switch (name) {
+                        case "user" -> user.user();
+                        case "password" -> user.password().get();
+                        default ->
+                            "Basic "
+                                + Base64.getEncoder()
+                                    .encodeToString(
+                                        (user.user() + ":" + user.password().get())
+                                            .getBytes(StandardCharsets.UTF_8));
+                      });
       return StringNode.valueOf(
           login.orElse(own.getOrDefault(name, settings.getOrDefault(name, ""))));
     };

@@ -217,11 +217,10 @@ final class FaultLeaks {
                     .anyMatch(time -> commitsNewEntries(node, time) || keptServing(node, time)))
             .findFirst()
             .or(() ->
-                Optional.of("a node")
-                    .filter(_ ->
-                        isolated.equals(nodes)
-                            && periods.stream()
-                                .anyMatch(time -> keptAcknowledging(time, _ -> true))));
+                isolated.equals(nodes)
+                        && periods.stream().anyMatch(time -> keptAcknowledging(time, _ -> true))
+                    ? Optional.of("a node")
+                    : Optional.empty());
     return leak.map(node ->
         anomaly(
             ISOLATED_NODE_COMMITS,

@@ -305,9 +305,9 @@ public final class Health {
       }
       applied.put(
           node,
-          log.filter(_ -> !mayBeRemoved(node, poll.nanos()))
-              .map(NodeStatus.Log::progress)
-              .orElse(Long.MAX_VALUE));
+          log.isEmpty() || mayBeRemoved(node, poll.nanos())
+              ? Long.MAX_VALUE
+              : log.get().progress());
       if (applied.size() == setup.nodes().size() && Collections.min(applied.values()) >= index) {
         return poll.nanos();
       }

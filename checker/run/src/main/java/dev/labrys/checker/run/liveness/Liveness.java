@@ -228,10 +228,11 @@ public final class Liveness {
       undecided.add(UnusableReplies.backlog(CHECKER, problem));
     } else {
       String diagnosis =
-          StallDiagnosis.of(events, window, debt.fromNanos, proof.toNanos())
-              .filter(_ -> debt.obligation.isRequest() || debt.obligation.key().isEmpty())
-              .map(text -> "; " + text)
-              .orElse("");
+          debt.obligation.isRequest() || debt.obligation.key().isEmpty()
+              ? StallDiagnosis.of(events, window, debt.fromNanos, proof.toNanos())
+                  .map(text -> "; " + text)
+                  .orElse("")
+              : "";
       String evidence =
           "%s; the bound is %s%s; %s (%s%s)"
               .formatted(

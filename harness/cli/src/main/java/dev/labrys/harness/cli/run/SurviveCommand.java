@@ -147,7 +147,7 @@ public final class SurviveCommand implements Callable<Integer> {
     } catch (UnsupportedOperationException e) {
       terminal.say(ROW.formatted(failure, promised, "", "", "", "not tested") + "\n");
       note(failure, Diagnosis.messageOf(e));
-      return Optional.of(ExitCode.UNAVAILABLE).filter(_ -> !selected.isEmpty());
+      return selected.isEmpty() ? Optional.empty() : Optional.of(ExitCode.UNAVAILABLE);
     }
     Run run =
         Run.of(

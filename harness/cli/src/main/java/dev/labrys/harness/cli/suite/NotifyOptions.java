@@ -140,8 +140,9 @@ final class NotifyOptions {
               .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
               .join()
               .statusCode();
-      return Optional.of("the server answered with status " + status)
-          .filter(_ -> status / 100 != 2);
+      return status / 100 != 2
+          ? Optional.of("the server answered with status " + status)
+          : Optional.empty();
     } catch (IllegalArgumentException _) {
       return Optional.of("it is not an HTTP URL");
     } catch (CompletionException e) {

@@ -93,7 +93,13 @@ final class ReadBack {
       budget.renew();
       succeeded++;
       outputs.put(read, output);
-      followUp.apply(read, output).filter(_ -> followUpsLeft-- > 0).ifPresent(due::add);
+      followUp
+          .apply(read, output)
+          .ifPresent(next -> {
+            if (followUpsLeft-- > 0) {
+              due.add(next);
+            }
+          });
     } else {
       if (failed.isEmpty()) {
         nextRoundNanos = timeNanos + budget.backoffNanos();

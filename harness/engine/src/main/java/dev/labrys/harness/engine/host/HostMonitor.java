@@ -116,7 +116,13 @@ public final class HostMonitor implements AutoCloseable {
 
   private void measure(Cluster.Monitored local, NodeId node) {
     try {
-      local.measure(node).filter(_ -> !isClosed).ifPresent(recorder::record);
+      local
+          .measure(node)
+          .ifPresent(used -> {
+            if (!isClosed) {
+              recorder.record(used);
+            }
+          });
     } catch (IOException _) {
       // The chart has a gap.
     }

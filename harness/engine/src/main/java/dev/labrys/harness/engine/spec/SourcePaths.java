@@ -108,7 +108,7 @@ public final class SourcePaths {
           files
               .mapToInt(file -> Files.exists(counterpart.resolve(path.relativize(file))) ? 1 : -1)
               .sum();
-      return Optional.of(counterpart).filter(_ -> majority > 0);
+      return majority > 0 ? Optional.of(counterpart) : Optional.empty();
     }
   }
 }

@@ -84,7 +84,7 @@ final class Estimates implements Observer {
           new Event.State(
               term, vote, role, commitConflict.isEmpty() ? commit : Event.State.UNKNOWN_COMMIT));
     }
-    return Optional.of(event).filter(_ -> includeLogs());
+    return includeLogs() ? Optional.of(event) : Optional.empty();
   }
 
   List<Fact> notes() {

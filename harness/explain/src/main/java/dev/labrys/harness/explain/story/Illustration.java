@@ -15,7 +15,6 @@ import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Summary;
 import dev.labrys.simulator.ReplicaState;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -293,7 +292,7 @@ final class Illustration {
     Stream<Message> others =
         Stream.concat(
             moment.handled().flatMap(message -> Stream.of(message, message.response)),
-            moment.sent.stream().filter(_ -> line.kind() != Story.Kind.EVENT));
+            line.kind() != Story.Kind.EVENT ? moment.sent.stream() : Stream.empty());
     return Stream.concat(
         receipts.stream()
             .filter(receipt -> receipt.received != null)
@@ -400,30 +399,32 @@ final class Illustration {
     Event.Members members = state.members();
     boolean hasState = state.state() != null;
     Optional<Story.Replica> polled =
-        Optional.of(moment)
-            .filter(_ -> !execution.has(Feature.STATE) && !hasState)
-            .map(_ -> report.nodes().get(moment.node - 1).name())
-            // A poll notices the restart of a simulated server only later.
-            .filter(node ->
-                !execution.has(Feature.PROCESS)
-                    || period(node, nanos)
-                        .filter(seen -> seen.condition() == NodePeriod.Condition.DOWN)
-                        .isEmpty())
-            .map(node -> observed(node, nanos, 0));
+        execution.has(Feature.STATE) || hasState
+            ? Optional.empty()
+            : Optional.of(report.nodes().get(moment.node - 1).name())
+                // A poll notices the restart of a simulated server only later.
+                .filter(node ->
+                    !execution.has(Feature.PROCESS)
+                        || period(node, nanos)
+                            .filter(seen -> seen.condition() == NodePeriod.Condition.DOWN)
+                            .isEmpty())
+                .map(node -> observed(node, nanos, 0));
     return new Story.Replica(
         isDown(moment, nanos)
             ? "down"
             : hasState ? Sentences.role(state.role()) : polled.map(Story.Replica::role).orElse(""),
-        hasState ? state.term() : polled.map(Story.Replica::term).orElse(-1L),
+        hasState ? state.term() : polled.map(Story.Replica::term).orElse(Story.Replica.UNKNOWN),
         state.vote(),
         state.commitIndex(),
-        execution.has(Feature.APPLY) && (hasState || state.applied() > 0) ? state.applied() : -1,
+        execution.has(Feature.APPLY) && (hasState || state.applied() > 0)
+            ? state.applied()
+            : Story.Replica.UNKNOWN,
         execution.has(Feature.DURABLE) && !moment.isStart() && state.durable() > 0
             ? state.durable()
-            : -1,
+            : Story.Replica.UNKNOWN,
         hasState && execution.has(Feature.LOG) && !moment.hasConflictingSnapshot()
             ? log.lastIndex()
-            : -1,
+            : Story.Replica.UNKNOWN,
         hasMemberChanges && members != null ? Sentences.voters(members) : "",
         indexes.stream()
             .map(index ->
@@ -431,7 +432,7 @@ final class Illustration {
                     ? Story.Replica.COMPACTED
                     : index > log.lastIndex() ? Story.Replica.ABSENT : log.termAt(index))
             .toList(),
-        polled.map(Story.Replica::polledNanos).orElse(-1L));
+        polled.map(Story.Replica::polledNanos).orElse(Story.Replica.UNKNOWN));
   }
 
   /// Returns the last status of a node that was observed by polling.
@@ -446,17 +447,13 @@ final class Illustration {
           case DOWN -> "down";
           case RESPONSIVE, UNKNOWN -> "";
         };
-    return new Story.Replica(
+    return Story.Replica.polled(
         role,
-        seen.filter(NodePeriod::hasStatus).map(NodePeriod::term).orElse(-1L),
-        -1,
-        -1,
-        -1,
-        -1,
-        -1,
-        "",
-        Collections.nCopies(columns, Story.Replica.ABSENT),
-        seen.filter(NodePeriod::hasStatus).map(_ -> polls(node).floor(nanos)).orElse(-1L));
+        seen.filter(NodePeriod::hasStatus).map(NodePeriod::term).orElse(Story.Replica.UNKNOWN),
+        columns,
+        seen.filter(NodePeriod::hasStatus)
+            .map(_ -> polls(node).floor(nanos))
+            .orElse(Story.Replica.UNKNOWN));
   }
 
   /// A poll notices the beginning and the end of a fault only later than the record of that fault.

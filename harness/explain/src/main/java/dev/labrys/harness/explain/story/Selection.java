@@ -74,10 +74,9 @@ final class Selection {
     this.slice = new Slice(execution);
     if (!EXPLAINED_BY_STACKS.contains(violation.property())) {
       addViolation();
-      execution
-          .estimatedBreach()
-          .filter(_ -> violation.kind().isLiveness() || !slice.indexes().isEmpty())
-          .ifPresent(this::explain);
+      if (violation.kind().isLiveness() || !slice.indexes().isEmpty()) {
+        execution.estimatedBreach().ifPresent(this::explain);
+      }
       slice.ranks().forEach(this::addMoment);
       addFaults();
       addLosses();
@@ -209,11 +208,10 @@ final class Selection {
     Optional<Execution.Breach> breach = execution.breach(violation.property());
     // If the recording ends too early, its last event is not the violation.
     Optional<Moment> last =
-        execution
-            .lastActive()
-            .filter(_ ->
-                !execution.has(Feature.UNORDERED)
-                    && execution.endNanos() == facts.originNanos() + violation.timeNanos());
+        !execution.has(Feature.UNORDERED)
+                && execution.endNanos() == facts.originNanos() + violation.timeNanos()
+            ? execution.lastActive()
+            : Optional.empty();
     Optional<Moment> found = breach.map(Execution.Breach::moment).or(() -> last);
     if (found.isEmpty()) {
       addVerdict();

@@ -93,8 +93,9 @@ public record Finding(
         events.all(Entry.ChangesLost.class).stream()
             .anyMatch(loss -> loss.nanos() <= violation.timeNanos());
     Optional<String> fileSystem =
-        Optional.ofNullable(circumstances.settings().get(SimulatedSystem.FILE_SYSTEM_SETTING))
-            .filter(_ -> hasLostChanges);
+        hasLostChanges
+            ? Optional.ofNullable(circumstances.settings().get(SimulatedSystem.FILE_SYSTEM_SETTING))
+            : Optional.empty();
     return new Finding(
         cause.map(accepted::idOfCause).orElse(accepted.id(violation)),
         new Labels(
@@ -111,7 +112,8 @@ public record Finding(
   }
 
   public Key key() {
-    return new Key(id, Optional.of(violation.id()).filter(_ -> labels.cause().isEmpty()), labels);
+    return new Key(
+        id, labels.cause().isEmpty() ? Optional.of(violation.id()) : Optional.empty(), labels);
   }
 
   public boolean isNew() {

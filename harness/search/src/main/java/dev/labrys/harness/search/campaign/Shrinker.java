@@ -369,8 +369,10 @@ public final class Shrinker {
               : executor.perform(experiment, deadline, result -> result.violation(id).isPresent());
       runResult.violation(id).ifPresent(_ -> reproductions.add(experiment));
       return Sample.of(experiment, runResult, id)
-          .filter(result -> result.injected().size() <= maxFaults && match(runResult).equals(known))
-          .filter(_ -> executor.triage().cause(experiment, runResult, id).equals(cause));
+          .filter(result ->
+              result.injected().size() <= maxFaults
+                  && match(runResult).equals(known)
+                  && executor.triage().cause(experiment, runResult, id).equals(cause));
     } catch (CancellationException _) {
       return Optional.empty();
     } catch (IOException | RuntimeException e) {

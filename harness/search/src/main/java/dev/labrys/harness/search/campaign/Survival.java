@@ -57,12 +57,10 @@ public record Survival(
     if (!cluster.tolerates(fault)) {
       throw new UnsupportedOperationException("the system file lists it under 'does-not-tolerate'");
     }
-    cluster
-        .majorityProtection()
-        .filter(_ -> !Feasible.sparesMajority(fault, cluster.nodeNames()))
-        .ifPresent(consent -> {
-          throw new UnsupportedOperationException("it would take the majority; " + consent);
-        });
+    Optional<String> consent = cluster.majorityProtection();
+    if (consent.isPresent() && !Feasible.sparesMajority(fault, cluster.nodeNames())) {
+      throw new UnsupportedOperationException("it would take the majority; " + consent.get());
+    }
     Duration recovery = cluster.recovery(testSettings);
     Plan plan =
         GrayFailure.plan(

@@ -91,11 +91,12 @@ public record Tally(
     RunOutcome outcome = RunOutcome.of(result.conclusion().status(), findings);
     // Neither a known violation nor a stalled host may hide an anomaly or an undecided history.
     Optional<CheckResult> obstacle =
-        result.checkResults().stream()
-            .filter(check -> check.isAnomaly() || check.status() == Status.UNKNOWN)
-            .findFirst()
-            .or(result::obstacle)
-            .filter(_ -> outcome != RunOutcome.INVALID);
+        outcome != RunOutcome.INVALID
+            ? result.checkResults().stream()
+                .filter(check -> check.isAnomaly() || check.status() == Status.UNKNOWN)
+                .findFirst()
+                .or(result::obstacle)
+            : Optional.empty();
     Optional<Undecided> undecided =
         obstacle.map(check ->
             new Undecided(

@@ -87,13 +87,11 @@ final class LastingFault {
             GrayFailure.LINK_FLAPS,
             GrayFailure.LINK_LOSSY);
     // A node with flapping or lossy links may still be elected, so it must keep a healthy majority.
-    return run
-        .cluster()
-        .possible(kind.faults(nodes, run.cluster().plan().electionTimeout()))
-        .stream()
-        .filter(_ -> kind != GrayFailure.LINK_CUT)
-        .findFirst()
-        .orElse(FaultKind.CUT.with(FaultOption.LINKS, links));
+    List<Fault> possible =
+        run.cluster().possible(kind.faults(nodes, run.cluster().plan().electionTimeout()));
+    return kind == GrayFailure.LINK_CUT || possible.isEmpty()
+        ? FaultKind.CUT.with(FaultOption.LINKS, links)
+        : possible.getFirst();
   }
 
   private static Experiment lasting(RunBuilder run, Fault fault) {

@@ -56,6 +56,6 @@ interface Need {
   /// Returns the need for at least one of `faults`.
   static Need anyFault(List<Fault> faults) {
     return cluster ->
-        cluster.obstacle(faults.getFirst()).filter(_ -> cluster.possible(faults).isEmpty());
+        cluster.possible(faults).isEmpty() ? cluster.obstacle(faults.getFirst()) : Optional.empty();
   }
 }

@@ -202,7 +202,10 @@ record Steps(Draw draw, DrawnCluster cluster) {
           inject(DISK_STALL.on(ONE), draw.range(0.3, 1.5))
               .until(draw.nanos(length), draw.range(0.05, 0.5)));
     }
-    slowNetwork(length).filter(_ -> draw.chance(25)).ifPresent(steps::add);
+    Optional<Step> slow = slowNetwork(length);
+    if (slow.isPresent() && draw.chance(25)) {
+      steps.add(slow.get());
+    }
     if (cluster.runsLibrary() && draw.chance(35) && cluster.allows(SNAPSHOT.on(ALL))) {
       steps.add(
           begin(SNAPSHOT.on(draw.any(ALL, LEADER))).until(draw.nanos(length), draw.range(0.2, 1)));
@@ -226,14 +229,16 @@ record Steps(Draw draw, DrawnCluster cluster) {
                 draw.any(
                     CrashTrigger.Loss.KILL, CrashTrigger.Loss.KILL, CrashTrigger.Loss.POWER_LOSS))
             .with(CHANCE, Percentage.of(35));
-    return Optional.of(
-            inject(crash, draw.range(2, 5)).until(draw.nanos(end), draw.range(0.01, 0.1)))
-        .filter(_ -> cluster.allows(crash));
+    Step step = inject(crash, draw.range(2, 5)).until(draw.nanos(end), draw.range(0.01, 0.1));
+    return cluster.allows(crash) ? Optional.of(step) : Optional.empty();
   }
 
   /// Draws a [#slowNetwork] as often as the profile says.
   Optional<Step> occasionalSlowNetwork(double length) {
-    return slowNetwork(length).filter(_ -> draw.chance(cluster.profile().slowNetworkPercent));
+    Optional<Step> slow = slowNetwork(length);
+    return slow.isPresent() && draw.chance(cluster.profile().slowNetworkPercent)
+        ? slow
+        : Optional.empty();
   }
 
   /// Draws a step that delays all messages slightly, and may duplicate and reorder them.

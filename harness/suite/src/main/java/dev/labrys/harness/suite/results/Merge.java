@@ -85,8 +85,9 @@ public record Merge(SortedMap<Path, Results> shards) {
                     .part(part.label())
                     .filter(same -> !same.scope().equals(part.scope()))
                     .isPresent());
-    return Optional.of("their machines support different scenarios or deployments")
-        .filter(_ -> drawsOtherRuns);
+    return drawsOtherRuns
+        ? Optional.of("their machines support different scenarios or deployments")
+        : Optional.empty();
   }
 
   /// Returns the sum of the shards, which does not pass if one is missing or incomplete.

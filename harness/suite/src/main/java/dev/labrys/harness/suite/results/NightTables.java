@@ -219,7 +219,7 @@ record NightTables(Nights.Stored tonight, Nights earlier) {
     long runs =
         night.results().tests().stream().mapToLong(part -> part.tally().runsWith(finding)).sum();
     return new Mark(
-        Optional.of(Status.INVALID).filter(_ -> runs > 0),
+        runs > 0 ? Optional.of(Status.INVALID) : Optional.empty(),
         Nights.date(night.results()) + ": seen in " + CheckResult.count(runs, "run"),
         night.folder().page());
   }

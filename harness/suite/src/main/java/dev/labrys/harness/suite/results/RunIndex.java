@@ -126,8 +126,10 @@ public final class RunIndex implements AutoCloseable {
 
   /// Updates the row of a run that has been checked again, if it has one.
   public static void revise(Path run, RunReport report) {
+    if (!Files.exists(run.resolveSibling(PAGE))) {
+      return;
+    }
     read(run)
-        .filter(_ -> Files.exists(run.resolveSibling(PAGE)))
         .ifPresent(old ->
             write(
                 run.resolveSibling(""),

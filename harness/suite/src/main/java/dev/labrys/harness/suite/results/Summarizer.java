@@ -355,13 +355,13 @@ public record Summarizer(
                         .formatted(report)
                     : "It has a symptom of %s, but may have another cause.".formatted(report)));
     labels.known().ifPresent(entry -> details.add("It is accepted by %s.".formatted(entry)));
-    Continuation.after(finding.violation().property())
-        .filter(_ ->
-            scope.deployment().has(Guarantee.EXACT_RECORD)
-                && !finding.isNew()
-                && labels.cause().isEmpty())
-        .ifPresent(next ->
-            details.add("Its runs continued without checking %s.".formatted(next.suspended())));
+    if (scope.deployment().has(Guarantee.EXACT_RECORD)
+        && !finding.isNew()
+        && labels.cause().isEmpty()) {
+      Continuation.after(finding.violation().property())
+          .ifPresent(next ->
+              details.add("Its runs continued without checking %s.".formatted(next.suspended())));
+    }
     if (labels.fileSystem().isPresent()) {
       details.add(
           "A missing sync has many symptoms; 'does-not-tolerate: [power-loss]' looks past all of"
@@ -448,13 +448,14 @@ public record Summarizer(
 
   private static Optional<String> crashPoints(Part part) {
     CrashPointCoverage points = part.tally().statistics().crashPoints();
-    return Optional.of(
+    return !points.seen().isEmpty() && !part.scope().scenarios().isEmpty()
+        ? Optional.of(
             "%,d of the %,d crash points seen were tried: %,d with a kill, and %,d with a power loss"
                 .formatted(
                     points.tried(),
                     points.seen().size(),
                     points.killed().size(),
                     points.poweredOff().size()))
-        .filter(_ -> !points.seen().isEmpty() && !part.scope().scenarios().isEmpty());
+        : Optional.empty();
   }
 }
