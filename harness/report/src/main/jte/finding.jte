@@ -24,7 +24,7 @@
 ${i == 0 ? "" : "· "}<a href="${page.href(finding.directories().get(i).resolve("report.html"))}">${i == 0 ? "Run report" : "Shrunk run"}</a>
 @endfor
 </p>
-@for(Summary.Step step : finding.steps())
+@for(Summary.Suggestion step : finding.steps())
 <p>To ${shown(step.purpose())} it: <code>${shown(step.command())}</code></p>
 @endfor
 </div></details>

@@ -1,5 +1,5 @@
 <%-- Some witnesses, and the result for each level. --%>
-@import dev.labrys.checker.isolation.Finding
+@import dev.labrys.checker.isolation.LevelFinding
 @import dev.labrys.checker.LevelVerdict
 @import dev.labrys.checker.isolation.Witness
 @import dev.labrys.history.FaultInterval
@@ -17,7 +17,7 @@
 <tbody>
 @for(var each : verdict.findings().entrySet())
 !{boolean isRequired = each.getKey() == verdict.required();}
-<tr class="${isRequired && each.getValue() instanceof Finding.Violated ? "culprit" : ""}">
+<tr class="${isRequired && each.getValue() instanceof LevelFinding.Violated ? "culprit" : ""}">
 <th scope="row">${each.getKey().toString()}@if(isRequired) <strong>(required)</strong>@endif</th>
 <td>${LevelReport.describe(each.getValue())}</td><td>${each.getKey().rule()}</td>
 </tr>

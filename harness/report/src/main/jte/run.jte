@@ -169,5 +169,5 @@
 </div>
 </section>
 </main>
-@template.data("run", HtmlFile.data(json -> RunData.write(json, report)))
+@template.data("run", HtmlFile.data(json -> ChartData.write(json, report)))
 `)

@@ -11,7 +11,7 @@
 !{StallPage.Chart chart = each.chart().get(); int bottom = ROW * chart.nodes().size();}
 !{long left = chart.x(chart.stall().fromNanos()); long right = chart.x(chart.stall().toNanos());}
 <svg role="img" aria-label="Log indexes over time" viewBox="0 0 ${WIDTH} ${bottom + 22}">
-@for(StallPage.Node node : chart.nodes())
+@for(StallPage.Row node : chart.nodes())
 <g class="${chart.isStuck(node) ? "stuck" : ""}" transform="translate(0 ${ROW * chart.nodes().indexOf(node)})">
 <path d="M0 ${ROW}H${WIDTH}"/>
 @if(node.name().equals(chart.stalledNode()))

@@ -2,8 +2,8 @@ package dev.labrys.checker;
 
 import dev.labrys.checker.internal.Limits;
 import dev.labrys.checker.isolation.AmbiguousWriteException;
-import dev.labrys.checker.isolation.Finding;
 import dev.labrys.checker.isolation.Level;
+import dev.labrys.checker.isolation.LevelFinding;
 import dev.labrys.checker.isolation.ListLevels;
 import dev.labrys.checker.isolation.RegisterOrder;
 import dev.labrys.checker.isolation.Sessions;
@@ -51,7 +51,7 @@ public record LevelChecker(Level required, SearchBudget budget, Sessions session
     }
     long start = System.nanoTime();
     List<Omission> omissions = Omission.in(annotations);
-    Map<Level, Finding> findings = inapplicable(Level.TRANSACTIONAL, omissions);
+    Map<Level, LevelFinding> findings = inapplicable(Level.TRANSACTIONAL, omissions);
     List<Level> others =
         Level.TRANSACTIONAL.stream().filter(level -> !findings.containsKey(level)).toList();
     findings.putAll(
@@ -67,20 +67,21 @@ public record LevelChecker(Level required, SearchBudget budget, Sessions session
     long start = System.nanoTime();
     Level level = required.implies(Level.SEQUENTIAL) ? Level.SEQUENTIAL : Level.READ_COMMITTED;
     List<Omission> omissions = Omission.in(history.annotations());
-    Map<Level, Finding> findings = inapplicable(List.of(level), omissions);
+    Map<Level, LevelFinding> findings = inapplicable(List.of(level), omissions);
     findings.computeIfAbsent(
         level, same -> RegisterOrder.decide(history.operations(), level, sessions));
     return new LevelVerdict(level, findings, omissions, history.size(), System.nanoTime() - start);
   }
 
-  private static Map<Level, Finding> inapplicable(List<Level> levels, List<Omission> omissions) {
-    Map<Level, Finding> findings = new EnumMap<>(Level.class);
+  private static Map<Level, LevelFinding> inapplicable(
+      List<Level> levels, List<Omission> omissions) {
+    Map<Level, LevelFinding> findings = new EnumMap<>(Level.class);
     for (Omission omission : omissions) {
       Level.Order order =
           omission == Omission.PROCESSES ? Level.Order.SESSION : Level.Order.REAL_TIME;
       levels.stream()
           .filter(level -> level.order() == order)
-          .forEach(level -> findings.put(level, new Finding.Inapplicable(omission.reason())));
+          .forEach(level -> findings.put(level, new LevelFinding.Inapplicable(omission.reason())));
     }
     return findings;
   }

@@ -1,7 +1,7 @@
 package dev.labrys.checker;
 
-import dev.labrys.checker.isolation.Finding;
 import dev.labrys.checker.isolation.Level;
+import dev.labrys.checker.isolation.LevelFinding;
 import dev.labrys.checker.isolation.Witness;
 import dev.labrys.history.Omission;
 import java.util.Collections;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /// @param nanos the wall-clock time of the check
 public record LevelVerdict(
     Level required,
-    Map<Level, Finding> findings,
+    Map<Level, LevelFinding> findings,
     List<Omission> omissions,
     long operations,
     long nanos) {
@@ -30,22 +30,22 @@ public record LevelVerdict(
   }
 
   /// Returns the result for the required level.
-  public Finding finding() {
+  public LevelFinding finding() {
     return Objects.requireNonNull(findings.get(required));
   }
 
   public Status status() {
     return switch (finding()) {
-      case Finding.Holds holds -> Status.VALID;
-      case Finding.Violated violated -> Status.INVALID;
-      case Finding.Unknown unknown -> Status.UNKNOWN;
-      case Finding.Inapplicable inapplicable -> Status.VACUOUS;
+      case LevelFinding.Holds holds -> Status.VALID;
+      case LevelFinding.Violated violated -> Status.INVALID;
+      case LevelFinding.Unknown unknown -> Status.UNKNOWN;
+      case LevelFinding.Inapplicable inapplicable -> Status.VACUOUS;
     };
   }
 
   /// Returns the proof that the required level is violated.
   public Optional<Witness> witness() {
-    return finding() instanceof Finding.Violated(Witness witness)
+    return finding() instanceof LevelFinding.Violated(Witness witness)
         ? Optional.of(witness)
         : Optional.empty();
   }
@@ -53,13 +53,13 @@ public record LevelVerdict(
   /// Returns the result in one sentence, without the details of a witness.
   public String reason() {
     return switch (finding()) {
-      case Finding.Holds holds ->
+      case LevelFinding.Holds holds ->
           "the level %s holds, by a verified order of the operations".formatted(required);
-      case Finding.Violated(Witness witness) ->
+      case LevelFinding.Violated(Witness witness) ->
           "the level %s is violated by %s, %s"
               .formatted(required, witness.name(), witness.description());
-      case Finding.Unknown(String reason) -> reason;
-      case Finding.Inapplicable(String reason) ->
+      case LevelFinding.Unknown(String reason) -> reason;
+      case LevelFinding.Inapplicable(String reason) ->
           "the level %s can't be checked, because %s".formatted(required, reason);
     };
   }
@@ -68,7 +68,7 @@ public record LevelVerdict(
   public List<Witness> witnesses() {
     return Stream.concat(Stream.of(finding()), findings.values().stream())
         .<Witness>mapMulti((finding, witnesses) -> {
-          if (finding instanceof Finding.Violated(Witness witness)) {
+          if (finding instanceof LevelFinding.Violated(Witness witness)) {
             witnesses.accept(witness);
           }
         })

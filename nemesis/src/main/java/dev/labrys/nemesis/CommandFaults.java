@@ -102,7 +102,7 @@ final class CommandFaults {
     perform(next, node -> inject(next, node), failure -> afterCommand(next, failure));
   }
 
-  private void inject(Active own, Runbook.Node node) throws IOException {
+  private void inject(Active own, Runbook.Access node) throws IOException {
     try {
       own.safeguard =
           cluster instanceof Cluster.Monitored
@@ -219,7 +219,7 @@ final class CommandFaults {
     }
   }
 
-  private static void undo(Active own, Runbook.Node node) throws IOException {
+  private static void undo(Active own, Runbook.Access node) throws IOException {
     if (own.injection.isPresent()) {
       own.injection.get().heal();
     } else if (own.command.undo().isPresent() && !own.isUndone) {

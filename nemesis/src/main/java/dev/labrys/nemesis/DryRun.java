@@ -18,7 +18,7 @@ final class DryRun implements PlanEnvironment {
 
   static long lengthNanos(Plan plan, Seed seed) {
     DryRun run = new DryRun();
-    new PlanRun(plan, seed, run).begin();
+    new PlanInterpreter(plan, seed, run).begin();
     while (!run.isOver && !run.tasks.isEmpty() && run.nowNanos < TimeRange.MAX_NANOS) {
       Map.Entry<Long, List<Runnable>> due = run.tasks.pollFirstEntry();
       run.nowNanos = due.getKey();

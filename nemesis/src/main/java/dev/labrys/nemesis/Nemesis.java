@@ -49,9 +49,9 @@ import java.util.stream.Stream;
 ///
 /// Simply undoing the kill at 3 s would have ended the pause a second early.
 ///
-/// [PlanRun] decides when faults begin and end, and [TargetResolver] replaces a role such as
-/// `leader` with nodes when a fault begins. Commands and upgrades are procedures and not states, so
-/// [CommandFaults] and [Rollouts] perform them.
+/// [PlanInterpreter] decides when faults begin and end, and [TargetResolver] replaces a role such
+/// as `leader` with nodes when a fault begins. Commands and upgrades are procedures and not states,
+/// so [CommandFaults] and [Rollouts] perform them.
 ///
 /// Each [FaultPhase] is recorded: normally `BEGINS`, `IN_FORCE`, `HEALING` and `HEALED`. Checks can
 /// thus tell when a fault may have had an effect from when it certainly had. At the end of a run,
@@ -98,7 +98,7 @@ public final class Nemesis {
   /// Faults whose end time passed before they were injected.
   private final Set<Integer> cancelled = new HashSet<>();
 
-  private volatile Optional<PlanRun> played = Optional.empty();
+  private volatile Optional<PlanInterpreter> played = Optional.empty();
   private boolean isOver;
 
   private record Healing(Fault fault, long sinceNanos) {}
@@ -146,7 +146,7 @@ public final class Nemesis {
     }
     PlanEnvironment environment =
         new ClusterEnvironment(this, commands, cluster, nodes, timeline, clock, operations, onDone);
-    played = Optional.of(new PlanRun(plan, seed, environment));
+    played = Optional.of(new PlanInterpreter(plan, seed, environment));
     // Find out whether the nodes report their status before any fault makes them unresponsive.
     timeline.perform("probe status", Reconciler.TIMEOUT, leaders::find, _ -> {});
 
@@ -519,7 +519,7 @@ public final class Nemesis {
   /// Returns whether a fault of the plan has not yet lasted as long as was planned. This method is
   /// thread-safe.
   public boolean hasTimedFault() {
-    return played.filter(PlanRun::hasTimedFault).isPresent() || durations.isDelaying();
+    return played.filter(PlanInterpreter::hasTimedFault).isPresent() || durations.isDelaying();
   }
 
   /// Waits for all injections and healings that are currently in progress.

@@ -224,7 +224,7 @@ final class Rollouts {
         });
   }
 
-  private static void requireStarted(Runbook.Node node, Release release) throws IOException {
+  private static void requireStarted(Runbook.Access node, Release release) throws IOException {
     if (node.release() != release) {
       throw new IOException("another fault keeps it down");
     }

@@ -57,12 +57,12 @@ final class UserInjection implements NodeFault.Injection {
 
   @Override
   public NodeFault.Node target() {
-    return new Node(target);
+    return new ExposedNode(target);
   }
 
   @Override
   public List<NodeFault.Node> nodes() {
-    return cluster.nodes().stream().<NodeFault.Node>map(Node::new).toList();
+    return cluster.nodes().stream().<NodeFault.Node>map(ExposedNode::new).toList();
   }
 
   @Override
@@ -121,11 +121,11 @@ final class UserInjection implements NodeFault.Injection {
         });
   }
 
-  private final class Node implements NodeFault.Node {
+  private final class ExposedNode implements NodeFault.Node {
     private final NodeId id;
-    private final Runbook.Node access;
+    private final Runbook.Access access;
 
-    Node(NodeId id) {
+    ExposedNode(NodeId id) {
       this.id = id;
       this.access = cluster.as(Cluster.Operated.class).access(id);
     }
@@ -211,7 +211,7 @@ final class UserInjection implements NodeFault.Injection {
 
     @Override
     public boolean equals(Object other) {
-      return other instanceof Node node && id.equals(node.id);
+      return other instanceof ExposedNode node && id.equals(node.id);
     }
 
     @Override

@@ -22,7 +22,7 @@ final class ScheduleRecorder implements PlanEnvironment {
   /// Returns the schedule of `plan`, which must have no conditions.
   static Plan record(Plan plan, Seed seed) {
     ScheduleRecorder recorder = new ScheduleRecorder();
-    new PlanRun(plan, seed, recorder).begin();
+    new PlanInterpreter(plan, seed, recorder).begin();
     return recorder.finish();
   }
 

@@ -116,8 +116,8 @@ final class UnreliableCluster
   }
 
   @Override
-  public Runbook.Node access(NodeId node) {
-    return new Runbook.Node() {
+  public Runbook.Access access(NodeId node) {
+    return new Runbook.Access() {
       @Override
       public NodeId id() {
         return node;

@@ -183,7 +183,7 @@ public interface Cluster extends Extensible, AutoCloseable {
     Runbook runbook();
 
     /// Returns `node` as the tasks of the [#runbook] reach it.
-    Runbook.Node access(NodeId node);
+    Runbook.Access access(NodeId node);
 
     /// Selects the release that `node` runs from its next start. Does not block.
     void select(NodeId node, Release release);

@@ -27,7 +27,7 @@ public sealed interface ImageRecipe {
 
   /// An empty image, into which the programs of this machine and the [files of the
   /// program][Program.Portable#hostPaths] are mounted.
-  record Host() implements ImageRecipe {}
+  record HostPrograms() implements ImageRecipe {}
 
   /// An existing image, pulled if necessary.
   record Existing(String name) implements ImageRecipe {}

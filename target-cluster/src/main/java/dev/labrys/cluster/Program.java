@@ -89,7 +89,7 @@ public interface Program extends Extensible {
   }
 
   /// Returns the status that a node reports; empty if the request times out or is not supported.
-  default Optional<NodeStatus> status(Runbook.Node node, Duration timeout) {
+  default Optional<NodeStatus> status(Runbook.Access node, Duration timeout) {
     return Optional.empty();
   }
 
@@ -99,22 +99,22 @@ public interface Program extends Extensible {
   }
 
   /// See [Cluster#groups].
-  default Optional<SortedMap<String, NodeStatus>> groups(Runbook.Node node, Duration timeout) {
+  default Optional<SortedMap<String, NodeStatus>> groups(Runbook.Access node, Duration timeout) {
     return Optional.empty();
   }
 
   /// Returns the node that claims to lead the highest term.
   ///
   /// @throws IOException if none claims to lead
-  default Runbook.Node leaderAmong(List<Runbook.Node> nodes) throws IOException {
-    TreeMap<Long, Runbook.Node> leaders = new TreeMap<>();
-    for (Runbook.Node node : nodes) {
+  default Runbook.Access leaderAmong(List<Runbook.Access> nodes) throws IOException {
+    TreeMap<Long, Runbook.Access> leaders = new TreeMap<>();
+    for (Runbook.Access node : nodes) {
       status(node, STATUS_TIMEOUT)
           .filter(NodeStatus::isLeader)
           .ifPresent(status -> leaders.put(status.term(), node));
     }
     if (leaders.isEmpty()) {
-      throw new IOException("no leader among " + nodes.stream().map(Runbook.Node::id).toList());
+      throw new IOException("no leader among " + nodes.stream().map(Runbook.Access::id).toList());
     }
     return leaders.lastEntry().getValue();
   }
@@ -131,12 +131,12 @@ public interface Program extends Extensible {
     /// Transfers leadership. See [Cluster.Leadership#transfer].
     ///
     /// @param nodes the nodes to send the request to
-    void transfer(List<Runbook.Node> nodes, NodeId target) throws IOException;
+    void transfer(List<Runbook.Access> nodes, NodeId target) throws IOException;
 
     /// Changes the membership. See [Cluster.Membership#members].
     ///
     /// @param nodes the nodes to send the request to
-    boolean members(List<Runbook.Node> nodes, SortedSet<NodeId> members) throws IOException;
+    boolean members(List<Runbook.Access> nodes, SortedSet<NodeId> members) throws IOException;
   }
 
   /// Takes snapshots on request.
@@ -153,7 +153,7 @@ public interface Program extends Extensible {
     /// Makes a node that has [rejoined][#rejoinsEmpty] a voter, unless it is one.
     ///
     /// @throws IOException if it has not caught up yet
-    void promote(List<Runbook.Node> nodes, NodeId node) throws IOException;
+    void promote(List<Runbook.Access> nodes, NodeId node) throws IOException;
   }
 
   /// Knows which files hold which state.

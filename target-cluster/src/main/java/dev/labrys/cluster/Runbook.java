@@ -45,12 +45,12 @@ public record Runbook(
   }
 
   /// Returns the nodes of `cluster` as tasks reach them.
-  public static List<Node> nodesOf(Cluster cluster) {
+  public static List<Access> nodesOf(Cluster cluster) {
     return cluster.nodes().stream().map(cluster.as(Cluster.Operated.class)::access).toList();
   }
 
   /// A node, as a [Task] reaches it.
-  public interface Node {
+  public interface Access {
     NodeId id();
 
     /// Returns all nodes of its cluster.
@@ -100,7 +100,7 @@ public record Runbook(
   /// A command line or a request.
   @FunctionalInterface
   public interface Task {
-    void perform(Node node) throws IOException;
+    void perform(Access node) throws IOException;
   }
 
   /// A task that a host can perform without the runner.
@@ -109,7 +109,7 @@ public record Runbook(
   public record CommandLine(Function<NodeSetup, List<String>> words, Duration timeout)
       implements Task {
     @Override
-    public void perform(Node node) throws IOException {
+    public void perform(Access node) throws IOException {
       node.run(words, timeout);
     }
   }
@@ -269,13 +269,13 @@ public record Runbook(
   /// Performs `steps` in order, and repeats each until it succeeds.
   ///
   /// @throws IOException if they have not succeeded within the [#timeout]
-  public void perform(List<Step> steps, List<Node> nodes) throws IOException {
+  public void perform(List<Step> steps, List<Access> nodes) throws IOException {
     long deadline = nodes.getFirst().ticker().nanos() + timeout().toNanos();
     for (Step step : steps) {
-      List<Node> eligible =
+      List<Access> eligible =
           nodes.stream().filter(node -> step.isEligible().test(node.id())).toList();
       if (step.isOnEachNode() || eligible.isEmpty()) {
-        for (Node node : eligible) {
+        for (Access node : eligible) {
           performOnAny(step, List.of(node), deadline);
         }
       } else {
@@ -284,9 +284,9 @@ public record Runbook(
     }
   }
 
-  private void performOnAny(Step step, List<Node> nodes, long deadline) throws IOException {
+  private void performOnAny(Step step, List<Access> nodes, long deadline) throws IOException {
     for (int attempt = 0; ; attempt++) {
-      Node node = nodes.get(attempt % nodes.size());
+      Access node = nodes.get(attempt % nodes.size());
       try {
         step.task().perform(node);
         return;

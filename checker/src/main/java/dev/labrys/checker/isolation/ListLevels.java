@@ -26,14 +26,14 @@ public final class ListLevels {
   /// likewise covers all that imply the weakest one that it violates.
   ///
   /// @throws AmbiguousWriteException if an element was appended to the same list twice
-  public static Map<Level, Finding> decide(
+  public static Map<Level, LevelFinding> decide(
       Transactions history, List<Level> levels, Limits limits) {
     Versions versions = new Versions(history);
     Witnesses witnesses = new Witnesses(versions, history::operation, Witness::label);
-    Map<Level, Finding> findings = new EnumMap<>(Level.class);
+    Map<Level, LevelFinding> findings = new EnumMap<>(Level.class);
     for (Level level : levels.reversed()) {
       if (!findings.containsKey(level)) {
-        Finding finding = decide(versions, level, witnesses, limits);
+        LevelFinding finding = decide(versions, level, witnesses, limits);
         levels.stream()
             .filter(other -> other == level || covers(finding, level, other))
             .forEach(other -> findings.put(other, finding));
@@ -42,30 +42,30 @@ public final class ListLevels {
     return findings;
   }
 
-  private static boolean covers(Finding finding, Level decided, Level other) {
-    return finding instanceof Finding.Violated(Witness witness)
+  private static boolean covers(LevelFinding finding, Level decided, Level other) {
+    return finding instanceof LevelFinding.Violated(Witness witness)
         ? other.implies(witness.level())
-        : finding instanceof Finding.Holds && decided.implies(other);
+        : finding instanceof LevelFinding.Holds && decided.implies(other);
   }
 
-  private static Finding decide(
+  private static LevelFinding decide(
       Versions versions, Level level, Witnesses witnesses, Limits limits) {
     Optional<Witness> badRead = versions.badRead().map(witnesses::of);
     if (badRead.isPresent()) {
-      return new Finding.Violated(badRead.get());
+      return new LevelFinding.Violated(badRead.get());
     }
     return switch (search(versions, level, limits)) {
       case OrderSearch.Found(int[] events) -> {
         OrderVerifier.verify(versions.history(), level, events);
-        yield new Finding.Holds(indexes(versions.history(), events));
+        yield new LevelFinding.Holds(indexes(versions.history(), events));
       }
       case OrderSearch.Refuted refuted ->
-          new Finding.Violated(witnesses.of(refuted, level, limits.forExplanation()));
-      case OrderSearch.Abandoned(String reason) -> new Finding.Unknown(reason);
+          new LevelFinding.Violated(witnesses.of(refuted, level, limits.forExplanation()));
+      case OrderSearch.Abandoned(String reason) -> new LevelFinding.Unknown(reason);
     };
   }
 
-  private static OrderSearch.Result search(Versions versions, Level level, Limits limits) {
+  private static OrderSearch.Answer search(Versions versions, Level level, Limits limits) {
     return new OrderSearch(new DependencyGraph(versions, versions.all(), level), limits).run();
   }
 

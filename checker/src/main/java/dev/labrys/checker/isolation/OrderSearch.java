@@ -23,15 +23,15 @@ record OrderSearch(DependencyGraph graph, Limits limits) {
   /// The maximum number of nested cases, which bounds the stack.
   private static final int MAX_DEPTH = 500;
 
-  sealed interface Result {}
+  sealed interface Answer {}
 
   /// The events, as [DependencyGraph#sort] numbers them.
   // Safe: instances are never compared, and their arrays are never modified.
   @SuppressWarnings("ArrayRecordComponent")
-  record Found(int[] events) implements Result {}
+  record Found(int[] events) implements Answer {}
 
   /// No order exists, because each one meets the assumptions of some cycle.
-  record Refuted(List<Cycle> cycles) implements Result {
+  record Refuted(List<Cycle> cycles) implements Answer {
     /// Returns the transactions on the cycles, in ascending order.
     int[] transactions() {
       return cycles.stream()
@@ -47,18 +47,18 @@ record OrderSearch(DependencyGraph graph, Limits limits) {
     }
   }
 
-  record Abandoned(String reason) implements Result {}
+  record Abandoned(String reason) implements Answer {}
 
   /// Transactions of which each precedes the next, and the last the first.
   ///
   /// @param assumptions the edges that the history does not force
   record Cycle(List<Integer> transactions, List<Precedence> assumptions) {}
 
-  Result run() {
+  Answer run() {
     return search(List.of());
   }
 
-  private Result search(List<Precedence> assumed) {
+  private Answer search(List<Precedence> assumed) {
     Digraph.Sorted sorted = graph.sort(assumed);
     if (sorted.isCycle()) {
       return new Refuted(List.of(cycle(sorted.nodes(), assumed)));
@@ -81,10 +81,10 @@ record OrderSearch(DependencyGraph graph, Limits limits) {
   }
 
   /// Tries a choice, and then its opposite. A refutation that does not need its choice covers both.
-  private Result split(List<Precedence> assumed, Precedence choice) {
+  private Answer split(List<Precedence> assumed, Precedence choice) {
     List<Cycle> cycles = new ArrayList<>();
     for (Precedence each : List.of(choice, choice.reversed())) {
-      Result result = search(Stream.concat(assumed.stream(), Stream.of(each)).toList());
+      Answer result = search(Stream.concat(assumed.stream(), Stream.of(each)).toList());
       if (!(result instanceof Refuted refuted) || !refuted.needs(each)) {
         return result;
       }

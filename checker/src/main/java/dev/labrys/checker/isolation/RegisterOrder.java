@@ -46,22 +46,22 @@ public final class RegisterOrder {
   ///
   /// @param level [Level#SEQUENTIAL], or [Level#READ_COMMITTED] to ignore the order of processes
   /// @throws AmbiguousWriteException if a value was written to the same register twice
-  public static Finding decide(List<Operation> operations, Level level, Sessions sessions) {
+  public static LevelFinding decide(List<Operation> operations, Level level, Sessions sessions) {
     List<Integer> certificate = new ArrayList<>();
     for (List<Operation> register :
         operations.stream()
             .collect(Collectors.groupingBy(Operation::key, LinkedHashMap::new, Collectors.toList()))
             .values()) {
-      Finding finding = new RegisterOrder(register, level, sessions).decide();
-      if (!(finding instanceof Finding.Holds holds)) {
+      LevelFinding finding = new RegisterOrder(register, level, sessions).decide();
+      if (!(finding instanceof LevelFinding.Holds holds)) {
         return finding;
       }
       certificate.addAll(holds.certificate());
     }
-    return new Finding.Holds(certificate);
+    return new LevelFinding.Holds(certificate);
   }
 
-  private Finding decide() {
+  private LevelFinding decide() {
     numbers.put(Value.nil(), 0);
     versions.add(new ArrayList<>());
     for (Operation write : operations) {
@@ -76,7 +76,7 @@ public final class RegisterOrder {
       if (!isWrite(read) && read.isOk()) {
         Optional<Witness> problem = examine(read);
         if (problem.isPresent()) {
-          return new Finding.Violated(problem.get());
+          return new LevelFinding.Violated(problem.get());
         }
         versions.get(version(read)).add(read);
       }
@@ -129,10 +129,10 @@ public final class RegisterOrder {
     return sequels;
   }
 
-  private Finding order(List<Sequel> sequels) {
+  private LevelFinding order(List<Sequel> sequels) {
     for (Sequel sequel : sequels) {
       if (version(sequel.second()) == 0) {
-        return new Finding.Violated(
+        return new LevelFinding.Violated(
             conflict(Anomaly.CYCLIC_VERSIONS, level, sequel, describe(sequel)));
       }
     }
@@ -145,12 +145,12 @@ public final class RegisterOrder {
                         each -> edges.add(version(each.first()), version(each.second()))))
             .sort();
     if (sorted.isCycle()) {
-      return new Finding.Violated(cycle(sorted.nodes(), sequels));
+      return new LevelFinding.Violated(cycle(sorted.nodes(), sequels));
     }
     List<Operation> order =
         IntStream.of(sorted.nodes()).mapToObj(versions::get).flatMap(List::stream).toList();
     verify(order);
-    return new Finding.Holds(
+    return new LevelFinding.Holds(
         order.stream().flatMap(each -> Stream.of(each.index(), each.index())).toList());
   }
 

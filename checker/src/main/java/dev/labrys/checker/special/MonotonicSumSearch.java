@@ -45,10 +45,10 @@ final class MonotonicSumSearch {
   private boolean isLimitReached;
 
   // The search for the next total.
-  private final List<Step> next = new ArrayList<>();
+  private final List<Candidate> next = new ArrayList<>();
   private LongIntMap indices = new LongIntMap();
   private int index;
-  private Step from;
+  private Candidate from;
   private int bound;
   private int freeCount;
   private long steps;
@@ -67,8 +67,8 @@ final class MonotonicSumSearch {
   /// @param previous the set for the previous total
   // Safe: instances are never compared, and their arrays are never modified.
   @SuppressWarnings("ArrayRecordComponent")
-  private record Step(
-      long changes, int[] used, long optionalSum, int uses, @Nullable Step previous) {
+  private record Candidate(
+      long changes, int[] used, long optionalSum, int uses, @Nullable Candidate previous) {
     int size() {
       return Long.bitCount(changes);
     }
@@ -81,7 +81,7 @@ final class MonotonicSumSearch {
     open = new OpenChanges(sums);
     optional = new OptionalChanges(sums);
     maxOptional = new long[totals.count()];
-    from = new Step(0, optional.none(), 0, 0, null);
+    from = new Candidate(0, optional.none(), 0, 0, null);
   }
 
   /// Searches until it has a result or reaches the limits.
@@ -106,7 +106,7 @@ final class MonotonicSumSearch {
     open = new OpenChanges(sums);
     optional = new OptionalChanges(sums);
     isComplete = true;
-    List<Step> last = List.of(new Step(0, optional.none(), 0, 0, null));
+    List<Candidate> last = List.of(new Candidate(0, optional.none(), 0, 0, null));
     for (index = 0; index < totals.count(); index++) {
       boolean hasRoom = open.advanceTo(totals.latestCall(index), totals.earliestReturn(index));
       optional.advanceTo(totals.earliestReturn(index));
@@ -138,7 +138,7 @@ final class MonotonicSumSearch {
   }
 
   /// Finds all sets of changes that can come before the current total, after those of the last one.
-  private void expand(Step step) {
+  private void expand(Candidate step) {
     from = step;
     long set = step.changes() & open.carriedOver();
     long sum = 0;
@@ -223,22 +223,22 @@ final class MonotonicSumSearch {
     int position = indices.get(set);
     if (position == LongIntMap.ABSENT) {
       indices.put(set, next.size());
-      next.add(new Step(set, used, optionalSum, uses, from));
+      next.add(new Candidate(set, used, optionalSum, uses, from));
     } else if (uses < next.get(position).uses()) {
-      next.set(position, new Step(set, used, optionalSum, uses, from));
+      next.set(position, new Candidate(set, used, optionalSum, uses, from));
     }
   }
 
   /// Returns at most `max` sets to continue with, omitting subsumed ones.
-  private List<Step> prune(int max) {
-    List<Step> best = new ArrayList<>();
-    for (Step step : next) {
+  private List<Candidate> prune(int max) {
+    List<Candidate> best = new ArrayList<>();
+    for (Candidate step : next) {
       if (!isSubsumed(step)) {
         best.add(step);
       }
     }
     if (best.size() > max) {
-      best.sort(Comparator.comparingInt(Step::uses).thenComparingInt(Step::size));
+      best.sort(Comparator.comparingInt(Candidate::uses).thenComparingInt(Candidate::size));
       best.subList(max, best.size()).clear();
       isComplete = false;
     }
@@ -247,20 +247,20 @@ final class MonotonicSumSearch {
 
   /// Returns whether another set subsumes this one: it has a change that returns earlier than an
   /// equal one, or a required one in place of an optional one.
-  private boolean isSubsumed(Step step) {
+  private boolean isSubsumed(Candidate step) {
     for (int i = 0; i < open.size; i++) {
       if ((step.changes() & open.bit[i]) != 0) {
         continue;
       }
       long extendedSet = step.changes() | open.bit[i];
-      Step superset = step.uses() == 0 ? null : find(extendedSet);
+      Candidate superset = step.uses() == 0 ? null : find(extendedSet);
       if (superset != null && optional.hasSpare(step.used(), superset.used(), open.amount[i])) {
         return true;
       }
       for (int later = i + 1; later < open.size; later++) {
         boolean isEqual =
             open.amount[later] == open.amount[i] && (step.changes() & open.bit[later]) != 0;
-        Step other = isEqual ? find(extendedSet & ~open.bit[later]) : null;
+        Candidate other = isEqual ? find(extendedSet & ~open.bit[later]) : null;
         if (other != null && other.uses() <= step.uses()) {
           return true;
         }
@@ -269,15 +269,15 @@ final class MonotonicSumSearch {
     return false;
   }
 
-  private @Nullable Step find(long set) {
+  private @Nullable Candidate find(long set) {
     int position = indices.get(set);
     return position == LongIntMap.ABSENT ? null : next.get(position);
   }
 
   /// Returns the operations in order. Between two totals, changes are in call order.
-  private int[] order(Step end) {
-    Deque<Step> path = new ArrayDeque<>();
-    for (Step step = end; step != null; step = step.previous()) {
+  private int[] order(Candidate end) {
+    Deque<Candidate> path = new ArrayDeque<>();
+    for (Candidate step = end; step != null; step = step.previous()) {
       path.push(step);
     }
     int[] used = path.pop().used();
@@ -286,7 +286,7 @@ final class MonotonicSumSearch {
     Set<Integer> order = new LinkedHashSet<>();
     for (int i = 0; i < totals.count(); i++) {
       open.advanceTo(totals.latestCall(i), totals.earliestReturn(i));
-      Step step = path.pop();
+      Candidate step = path.pop();
       IntStream.concat(open.with(step.changes(), returned), optional.between(used, step.used()))
           .sorted()
           .forEach(order::add);

@@ -55,8 +55,8 @@ final class LevelOracleTest {
                   .as(() -> level + " of " + history)
                   .isInstanceOf(
                       new LevelOracle(history.operations(), level).holds()
-                          ? Finding.Holds.class
-                          : Finding.Violated.class));
+                          ? LevelFinding.Holds.class
+                          : LevelFinding.Violated.class));
       valid += verdict.witness().isEmpty() ? 1 : 0;
       for (Witness witness : verdict.witnesses()) {
         verifyIrreducible(history, witness);

@@ -102,8 +102,9 @@ final class ListLevelsTest {
         new LevelChecker(Level.SNAPSHOT_ISOLATION, none).checkLists(history(UNREAD_CONFLICT));
 
     assertThat(verdict.status()).isEqualTo(Status.UNKNOWN);
-    assertThat(verdict.findings().get(Level.SERIALIZABLE)).isInstanceOf(Finding.Violated.class);
-    assertThat(verdict.findings().get(Level.READ_COMMITTED)).isInstanceOf(Finding.Holds.class);
+    assertThat(verdict.findings().get(Level.SERIALIZABLE))
+        .isInstanceOf(LevelFinding.Violated.class);
+    assertThat(verdict.findings().get(Level.READ_COMMITTED)).isInstanceOf(LevelFinding.Holds.class);
   }
 
   /// Each literal is a pair of unread appenders, whose order says whether it is chosen. Missed

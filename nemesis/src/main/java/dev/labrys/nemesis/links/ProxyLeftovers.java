@@ -3,7 +3,7 @@ package dev.labrys.nemesis.links;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +31,7 @@ public final class ProxyLeftovers implements Leftovers {
         .sorted()
         .flatMap(proxy ->
             ToxiproxyLinks.run(proxy)
-                .flatMap(RunTag::parse)
+                .flatMap(OwnerTag::parse)
                 .filter(tag -> tag.isIn(scope))
                 .map(tag -> new Leftover(name(proxy), tag, () -> api.delete(proxy)))
                 .stream())

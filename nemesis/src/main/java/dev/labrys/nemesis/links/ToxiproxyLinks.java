@@ -8,7 +8,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FreePorts;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,13 +49,13 @@ public final class ToxiproxyLinks implements Links {
 
   private final ToxiproxyServer server;
   private final String run;
-  private final Map<Link, ToxicProxy> proxies = new LinkedHashMap<>();
+  private final Map<Route, ToxicProxy> proxies = new LinkedHashMap<>();
 
   /// The ports of the server that were seen to have a connection.
   private final Set<Integer> connectedPorts = new HashSet<>();
 
   /// Identifies a proxy: `from` connects to a port of `to`.
-  private record Link(Party from, Party to, Address port) {
+  private record Route(Party from, Party to, Address port) {
     DirectedLink direction(ToxicDirection stream) {
       return stream == ToxicDirection.UPSTREAM
           ? new DirectedLink(from, to)
@@ -82,10 +82,10 @@ public final class ToxiproxyLinks implements Links {
   public static ToxiproxyLinks shared(Address api) throws IOException {
     // An unreachable server must not be taken for one on another machine.
     List<String> _ = new ToxiproxyServer(api).proxies();
-    try (ToxiproxyLinks probe = at(api, RunTag.next().text())) {
+    try (ToxiproxyLinks probe = at(api, OwnerTag.next().text())) {
       Reachability.require(probe, api);
     }
-    return at(api, RunTag.next().text());
+    return at(api, OwnerTag.next().text());
   }
 
   /// Returns the ID of the run that owns a proxy, or empty if Labrys did not create it.
@@ -107,7 +107,7 @@ public final class ToxiproxyLinks implements Links {
   @Override
   public synchronized Address between(
       Party from, NodeId to, Address upstream, String host, int port) throws IOException {
-    Link link = new Link(from, new Party.Member(to), upstream);
+    Route link = new Route(from, new Party.Member(to), upstream);
     ToxicProxy proxy = proxies.get(link);
     if (proxy == null) {
       proxy = create(link, host, port);
@@ -118,7 +118,7 @@ public final class ToxiproxyLinks implements Links {
 
   /// Creates a proxy on a port outside the ephemeral range, because it must bind the same port
   /// whenever it is re-enabled.
-  private ToxicProxy create(Link link, String host, int port) throws IOException {
+  private ToxicProxy create(Route link, String host, int port) throws IOException {
     String name = "labrys.%s.%s.%s-%d".formatted(run, link.from(), link.to(), link.port().port());
     for (int attempt = 1; true; attempt++) {
       try {

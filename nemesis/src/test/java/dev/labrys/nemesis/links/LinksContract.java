@@ -9,7 +9,7 @@ import dev.labrys.cluster.Links;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ abstract class LinksContract {
   static final String LOOPBACK = "127.0.0.1";
   static final long MILLI = 1_000_000;
 
-  final String run = RunTag.next().text();
+  final String run = OwnerTag.next().text();
   final List<AutoCloseable> open = new ArrayList<>();
 
   Links links;

@@ -7,7 +7,7 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.host.CleanupScope;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.util.List;
@@ -76,7 +76,7 @@ final class ProxyLeftoversTest {
 
   @Test
   void proxiesOfOtherMachinesAreKept() throws IOException {
-    String here = RunTag.next().text();
+    String here = OwnerTag.next().text();
     String elsewhere = "0".repeat(16) + here.substring(16);
     try (ToxiproxyLinks links = ToxiproxyLinks.at(api, elsewhere)) {
       links.between(new Party.Clients(), NodeId.numbered(1), NOWHERE, LOOPBACK);

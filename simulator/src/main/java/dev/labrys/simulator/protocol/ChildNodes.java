@@ -42,7 +42,7 @@ final class ChildNodes implements Nodes {
   private final Runnable onClose;
 
   /// The steps of the running nodes since they started, in order.
-  private final List<Step> journal = new ArrayList<>();
+  private final List<Exchange> journal = new ArrayList<>();
 
   private final BitSet running = new BitSet();
   private final List<Output> outputs = new ArrayList<>();
@@ -59,7 +59,7 @@ final class ChildNodes implements Nodes {
 
   private boolean hasFailed;
 
-  private record Step(int node, long nowNanos, Input input, Child.Done ending) {}
+  private record Exchange(int node, long nowNanos, Input input, Child.Done ending) {}
 
   ChildNodes(ChildPool pool, Child child, Runnable onClose) {
     this.onClose = onClose;
@@ -117,7 +117,7 @@ final class ChildNodes implements Nodes {
       }
     }
     switch (ending) {
-      case Child.Done done -> remember(new Step(node, nowNanos, input, done));
+      case Child.Done done -> remember(new Exchange(node, nowNanos, input, done));
       case Child.Exhausted again -> {
         if (again.limit() == Limit.STEP_TIME) {
           pool.rememberHang(fingerprint, again);
@@ -165,7 +165,7 @@ final class ChildNodes implements Nodes {
     }
   }
 
-  private void remember(Step step) {
+  private void remember(Exchange step) {
     fingerprint = 31 * fingerprint + step.ending().checksum();
     journalBytes +=
         BYTES_PER_STEP
@@ -198,7 +198,7 @@ final class ChildNodes implements Nodes {
       throw new AdapterException("the program could not be restarted: " + e.getMessage(), e);
     }
     isChildNew = true;
-    for (Step step : journal) {
+    for (Exchange step : journal) {
       Child.Ending ending =
           child.step(step.node(), step.nowNanos(), step.input(), maxOutputs(), _ -> {});
       child.clearOutput();

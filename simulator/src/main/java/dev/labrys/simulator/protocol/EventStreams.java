@@ -62,13 +62,13 @@ public final class EventStreams implements Closeable {
 
   private record Sent(int from, int to, Summary summary) {}
 
-  private record Step(boolean isStart, List<Line> lines, long readNanos) {}
+  private record Burst(boolean isStart, List<Line> lines, long readNanos) {}
 
   /// The file of one node.
   private static final class Source {
     private final int node;
     private final Path file;
-    private final Deque<Step> steps = new ArrayDeque<>();
+    private final Deque<Burst> steps = new ArrayDeque<>();
     private List<Line> lines = new ArrayList<>();
     private @Nullable FileChannel channel;
     private @Nullable LineReader reader;
@@ -108,7 +108,7 @@ public final class EventStreams implements Closeable {
     for (boolean hasProgress = true; hasProgress; ) {
       hasProgress = false;
       for (Source source : sources) {
-        Step step = source.steps.peek();
+        Burst step = source.steps.peek();
         // The sender has until the next poll to report a message.
         if (step != null
             && (step.readNanos() < nanos
@@ -178,7 +178,7 @@ public final class EventStreams implements Closeable {
         throw new IllegalArgumentException(
             source.error.isEmpty() ? "the first line must be 'labrys 1'" : source.error);
       }
-      source.steps.add(new Step(source.isStarting, source.lines, nanos));
+      source.steps.add(new Burst(source.isStarting, source.lines, nanos));
       source.lines = new ArrayList<>();
       source.isStarting = false;
     }
@@ -200,7 +200,7 @@ public final class EventStreams implements Closeable {
         : Optional.empty();
   }
 
-  private void pass(Source source, Step step, long nanos) {
+  private void pass(Source source, Burst step, long nanos) {
     int node = source.node;
     if (step.isStart()) {
       if (source.hasStarted) {

@@ -209,7 +209,7 @@ final class Server implements Node, ServerProcess.Listener {
     return tail.stream().skip(Math.max(0, tail.size() - lines)).toList();
   }
 
-  /// See [dev.labrys.cluster.Runbook.Node#lastLines]. A simulated server has only one topic.
+  /// See [dev.labrys.cluster.Runbook.Access#lastLines]. A simulated server has only one topic.
   Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic) {
     if (watched.isEmpty()) {
       watched = Optional.of(pattern);

@@ -280,7 +280,7 @@ public final class ServerCluster
   }
 
   @Override
-  public Runbook.Node access(NodeId id) {
+  public Runbook.Access access(NodeId id) {
     return member(id);
   }
 
@@ -375,7 +375,7 @@ public final class ServerCluster
   }
 
   /// One node through all its restarts.
-  private final class Member implements Runbook.Node {
+  private final class Member implements Runbook.Access {
     private final SimNode node;
     private final Queue<UnexpectedExit> exits = new ArrayDeque<>();
     private final Queue<String> crashLines = new ArrayDeque<>();

@@ -47,7 +47,7 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
 
   private final ComposeProject project;
   private final Engine engine;
-  private final RunLabels run = RunLabels.begin();
+  private final ResourceLabels run = ResourceLabels.begin();
   private final Capabilities capabilities;
   private final Duration startTimeout;
   private final Closeable removal;
@@ -191,7 +191,7 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
 
   /// Waits until a node accepts clients, and has passed its health check if it has one.
   private void awaitFirstStart(NodeId id) throws IOException {
-    ComposeSpec.Node declared = Objects.requireNonNull(project.spec.nodes().get(id));
+    ComposeSpec.Service declared = Objects.requireNonNull(project.spec.nodes().get(id));
     NodeContainer node = node(id);
     node.markStarted();
     int starts = project.model.hasRestartPolicy(declared.service()) ? MAX_STARTS : 1;

@@ -209,7 +209,7 @@ final class ComposeModel {
   /// Returns a project that shares no name, port, network or writable file with this one.
   ///
   /// @param scratch an empty directory, in which this method creates the replacements of host paths
-  ObjectNode isolated(RunLabels run, PrivateNetwork network, Path scratch) throws IOException {
+  ObjectNode isolated(ResourceLabels run, PrivateNetwork network, Path scratch) throws IOException {
     ObjectNode copy = project.deepCopy();
     copy.remove("name");
     copy.putObject("networks")
@@ -232,7 +232,7 @@ final class ComposeModel {
     return copy;
   }
 
-  private void isolateService(String name, ObjectNode service, RunLabels run) {
+  private void isolateService(String name, ObjectNode service, ResourceLabels run) {
     service.remove(
         List.of("container_name", "ports", "build", "develop", "profiles", "label_file"));
     service.put("image", image(name)).put("pull_policy", "never");
@@ -270,7 +270,7 @@ final class ComposeModel {
   }
 
   /// Replaces each volume with a new one, unless it has outside content that no service can change.
-  private void isolateVolumes(ObjectNode copy, RunLabels run) {
+  private void isolateVolumes(ObjectNode copy, ResourceLabels run) {
     project
         .path("volumes")
         .forEachEntry((name, declared) -> {
@@ -294,7 +294,7 @@ final class ComposeModel {
         });
   }
 
-  private static void label(ObjectNode resource, RunLabels run) {
+  private static void label(ObjectNode resource, ResourceLabels run) {
     run.labels().forEach(resource.putObject("labels")::put);
   }
 }

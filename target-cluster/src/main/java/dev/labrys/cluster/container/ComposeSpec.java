@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /// @param mounts what replaces a writable host directory, by its path in the container
 public record ComposeSpec(
     List<Path> files,
-    SortedMap<NodeId, Node> nodes,
+    SortedMap<NodeId, Service> nodes,
     List<String> omitted,
     List<String> awaited,
     Map<String, Content> mounts,
@@ -46,7 +46,7 @@ public record ComposeSpec(
   /// A service that is a node.
   ///
   /// @param clientPort the port on which it serves clients, inside its container
-  public record Node(String service, int clientPort) {}
+  public record Service(String service, int clientPort) {}
 
   /// What the replacement of a host directory contains at first.
   public enum Content {
@@ -73,14 +73,14 @@ public record ComposeSpec(
         CredentialFields.parse(systemFile, fields, List.of()));
   }
 
-  private static SortedMap<NodeId, Node> nodes(Yaml yaml) {
+  private static SortedMap<NodeId, Service> nodes(Yaml yaml) {
     if (!(yaml instanceof Yaml.Mapping(int _, Map<String, Yaml> ports)) || ports.isEmpty()) {
       throw yaml.error("expected services with their client ports, such as {db1: 7000, db2: 7000}");
     }
-    SortedMap<NodeId, Node> nodes = new TreeMap<>();
+    SortedMap<NodeId, Service> nodes = new TreeMap<>();
     ports.forEach((service, port) -> {
       NodeId id = new NodeId(service.toLowerCase(Locale.ROOT).replaceAll("[_.]", "-"));
-      if (nodes.put(id, new Node(service, YamlFields.integer(port, 1, 65_535))) != null) {
+      if (nodes.put(id, new Service(service, YamlFields.integer(port, 1, 65_535))) != null) {
         throw port.error("two nodes would be named " + id);
       }
     });
@@ -115,6 +115,6 @@ public record ComposeSpec(
   }
 
   List<String> nodeServices() {
-    return nodes.values().stream().map(Node::service).toList();
+    return nodes.values().stream().map(Service::service).toList();
   }
 }

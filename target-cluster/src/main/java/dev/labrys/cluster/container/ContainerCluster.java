@@ -44,7 +44,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
 
   private final Engine engine;
   private final BiFunction<NodeId, Release, Image> images;
-  private final RunLabels run = RunLabels.begin();
+  private final ResourceLabels run = ResourceLabels.begin();
   private final Capabilities capabilities;
   private final Closeable removal;
   private boolean isNetworkLocal;

@@ -30,7 +30,7 @@ public final class ContainerLeftovers implements Leftovers {
   public List<Leftover> list(CleanupScope scope) throws IOException {
     List<Leftover> found = new ArrayList<>();
     for (EngineResources.Resource resource : resources.listAll()) {
-      RunLabels.ownerIn(resource.labels())
+      ResourceLabels.ownerIn(resource.labels())
           .filter(owner -> scope == CleanupScope.ALL || owner.isGone())
           .ifPresent(owner -> found.add(new Leftover(resource.name(), owner, resource::remove)));
     }

@@ -68,7 +68,7 @@ final class EngineResources {
 
   /// Returns the resources of all runs.
   List<Resource> listAll() throws IOException {
-    return withLabel(RunLabels.LABEL);
+    return withLabel(ResourceLabels.LABEL);
   }
 
   private List<Resource> withLabel(String label) throws IOException {
@@ -123,7 +123,7 @@ final class EngineResources {
     if (Boolean.parseBoolean(System.getenv(ImplicitDownloads.RYUK_DISABLED))) {
       // Without Ryuk, Testcontainers removes containers in its own shutdown hook, which fails if
       // they are removed concurrently.
-      String label = RunLabels.LABEL + "=" + run;
+      String label = ResourceLabels.LABEL + "=" + run;
       Await.untilUninterruptibly(
           GRACE_PERIOD, () -> Engine.call("list containers", () -> containers(label)).isEmpty());
     }
@@ -148,7 +148,7 @@ final class EngineResources {
     Deque<IOException> failures = new ArrayDeque<>();
     Await.Condition<IOException> allRemoved =
         () -> {
-          List<Resource> remaining = withLabel(RunLabels.LABEL + "=" + run);
+          List<Resource> remaining = withLabel(ResourceLabels.LABEL + "=" + run);
           List<String> names = remaining.stream().map(Resource::name).toList();
           seenNames.stream().filter(name -> !names.contains(name)).forEach(removed);
           seenNames.clear();

@@ -57,7 +57,7 @@ public final class ImageBuild {
     return switch (recipe) {
       case ImageRecipe.Existing(String name) -> ensureExisting(name, "build it first");
       case ImageRecipe.Dockerfile(Path file) -> ensureBuilt(file);
-      case ImageRecipe.Host _ -> HostImage.ensure(engine, this);
+      case ImageRecipe.HostPrograms _ -> HostImage.ensure(engine, this);
       case ImageRecipe.Classes(String repository, String desired, List<Path> classPath) -> {
         String base = desired.isEmpty() ? base() : desired;
         if (ImageRecipe.of(base) instanceof ImageRecipe.Dockerfile(Path file)) {
@@ -77,7 +77,7 @@ public final class ImageBuild {
       case ImageRecipe.Existing _, ImageRecipe.Dockerfile _ -> Optional.of(identify(image.name()));
       case ImageRecipe.Classes _ ->
           found.flatMap(ImageBuild::fingerprint).map(text -> image.name() + " " + text);
-      case ImageRecipe.Host _ -> Optional.empty();
+      case ImageRecipe.HostPrograms _ -> Optional.empty();
     };
   }
 

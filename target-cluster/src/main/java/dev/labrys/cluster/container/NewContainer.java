@@ -128,7 +128,8 @@ final class NewContainer extends GenericContainer<NewContainer> {
 
   /// Returns whether the engine can mount a path of this machine. One behind a local socket may
   /// not, if Labrys itself runs in a container.
-  static boolean canMount(Engine engine, RunLabels run, Image image, Path path) throws IOException {
+  static boolean canMount(Engine engine, ResourceLabels run, Image image, Path path)
+      throws IOException {
     DockerClient client = engine.client();
     return Engine.call(
         "create a container of " + image.name(),

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 /// @param hosts the IP address to which each other node's name resolves, if names are used
 /// @param published the host port for each published container port
 record NodeSlot(
-    RunLabels run,
+    ResourceLabels run,
     NodeId node,
     Image image,
     String network,
@@ -36,7 +36,7 @@ record NodeSlot(
   }
 
   /// Creates a volume for the data of a node, and returns its name.
-  static String createVolume(Engine engine, RunLabels run, NodeId node) throws IOException {
+  static String createVolume(Engine engine, ResourceLabels run, NodeId node) throws IOException {
     String volume = run.name(node.name());
     Engine.call(
         "create a volume",

@@ -28,14 +28,15 @@ record PrivateNetwork(String name, Subnet subnet, Bridge bridge) {
   /// Creates a network with addresses that neither the engine nor this machine uses.
   ///
   /// @param suffix distinguishes it from the other networks of the run; at most two characters
-  static PrivateNetwork create(Engine engine, RunLabels run, String suffix) throws IOException {
+  static PrivateNetwork create(Engine engine, ResourceLabels run, String suffix)
+      throws IOException {
     return createAnywhere(engine, run, suffix, false);
   }
 
   /// Creates a network without a route to the outside.
   ///
   /// @param required the subnet that the network must have; empty for any free one
-  static PrivateNetwork createInternal(Engine engine, RunLabels run, Optional<Subnet> required)
+  static PrivateNetwork createInternal(Engine engine, ResourceLabels run, Optional<Subnet> required)
       throws IOException {
     if (required.isEmpty()) {
       return createAnywhere(engine, run, "", true);
@@ -53,7 +54,7 @@ record PrivateNetwork(String name, Subnet subnet, Bridge bridge) {
   }
 
   private static PrivateNetwork createAnywhere(
-      Engine engine, RunLabels run, String suffix, boolean isInternal) throws IOException {
+      Engine engine, ResourceLabels run, String suffix, boolean isInternal) throws IOException {
     List<Subnet> usedSubnets = usedSubnets(engine);
     IOException lastFailure = new IOException("all subnets are in use");
     for (Subnet subnet : Subnet.candidates(run.id().hashCode())) {
@@ -73,7 +74,7 @@ record PrivateNetwork(String name, Subnet subnet, Bridge bridge) {
   }
 
   private static PrivateNetwork create(
-      Engine engine, RunLabels run, String suffix, Subnet subnet, boolean isInternal)
+      Engine engine, ResourceLabels run, String suffix, Subnet subnet, boolean isInternal)
       throws IOException {
     String name = run.name("net" + suffix);
     Bridge bridge = new Bridge("lab" + run.id() + suffix, Optional.empty());

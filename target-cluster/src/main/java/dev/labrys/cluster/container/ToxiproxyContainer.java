@@ -59,7 +59,7 @@ public final class ToxiproxyContainer implements Closeable {
               .formatted(engine));
     }
     ensure(new ImageBuild(engine), image);
-    RunLabels run = RunLabels.begin();
+    ResourceLabels run = ResourceLabels.begin();
     Address api = new Address(LOOPBACK, FreePorts.take(1).getFirst());
     Closeable removal = new EngineResources(engine).removeOnClose(run.id());
     ToxiproxyContainer server = new ToxiproxyContainer(removal, api);
@@ -121,7 +121,7 @@ public final class ToxiproxyContainer implements Closeable {
     return program;
   }
 
-  private static GenericContainer<?> container(RunLabels run, String image, Address api) {
+  private static GenericContainer<?> container(ResourceLabels run, String image, Address api) {
     GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image));
     NewContainer.startWithoutChecks(container, Image.of(image));
     container.withNetworkMode("host");

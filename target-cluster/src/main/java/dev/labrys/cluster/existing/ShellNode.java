@@ -10,7 +10,7 @@ import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.HostLease;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ShellWords;
 import dev.labrys.cluster.machine.KernelLinks;
 import dev.labrys.cluster.machine.MachineNode;
@@ -362,7 +362,7 @@ final class ShellNode implements ExistingNode {
   public Closeable expectCrash() throws IOException {
     mayCrash = true;
     Optional<Command> start = command(NodeCommand.START);
-    HostLease.Change change = change("crash " + RunTag.next());
+    HostLease.Change change = change("crash " + OwnerTag.next());
     if (start.isPresent()) {
       start.get().lease().arm(change, start.get().words());
     }

@@ -76,13 +76,13 @@ public final class ExternalCommand {
     this(builder(command));
   }
 
-  /// Returns a builder whose processes carry a [RunTag]. Every child process is started from one,
+  /// Returns a builder whose processes carry a [OwnerTag]. Every child process is started from one,
   /// including servers, which have no timeout.
   public static ProcessBuilder builder(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command);
     // A node might write its environment to its log.
     builder.environment().remove(WEBHOOK_VARIABLE);
-    builder.environment().put(RunTag.VARIABLE, RunTag.next().text());
+    builder.environment().put(OwnerTag.VARIABLE, OwnerTag.next().text());
     return builder;
   }
 

@@ -63,7 +63,7 @@ public final class HostLease implements Closeable {
   /// @param timeout the time within which everything is undone if the heartbeats stop
   public HostLease(Host host, Path parent, String label, Duration timeout) {
     this.host = host;
-    this.folder = parent.resolve(PREFIX + label + "@" + RunTag.next());
+    this.folder = parent.resolve(PREFIX + label + "@" + OwnerTag.next());
     this.siblings = leftovers(host, parent, label);
     this.timeout = timeout;
     this.heartbeats = new Heartbeats(host);
@@ -236,7 +236,7 @@ public final class HostLease implements Closeable {
               .toList()) {
         Path folder = parent.resolve(lease.group(2));
         boolean isHeld = lease.group(1).equals("held");
-        RunTag.parse(lease.group(3))
+        OwnerTag.parse(lease.group(3))
             .filter(tag ->
                 scope == CleanupScope.ALL || tag.isGone() || (!isHeld && tag.runner().isEmpty()))
             .ifPresent(tag ->

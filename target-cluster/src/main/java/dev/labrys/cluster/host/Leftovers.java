@@ -10,14 +10,14 @@ import java.util.stream.Collectors;
 
 /// Finds and removes one kind of resource that killed runs leave behind outside their folders.
 ///
-/// A resource is recognized by its [RunTag]. Untagged resources are never touched.
+/// A resource is recognized by its [OwnerTag]. Untagged resources are never touched.
 public interface Leftovers {
 
   /// A resource that a run has left behind.
   ///
   /// @param name the display name, such as `container labrys-…-n1`
   /// @param removal removes it and waits until it is gone
-  record Leftover(String name, RunTag owner, Timeline.Work removal) {}
+  record Leftover(String name, OwnerTag owner, Timeline.Work removal) {}
 
   /// Returns the resources in `scope`.
   List<Leftover> list(CleanupScope scope) throws IOException;

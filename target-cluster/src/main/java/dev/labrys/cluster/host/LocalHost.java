@@ -22,7 +22,7 @@ public final class LocalHost implements ShellHost {
   public ProcessBuilder builder(List<String> command) {
     ProcessBuilder builder = ExternalCommand.builder(ProcessGuard.inNewSession(command));
     // What undoes a fault, and a server that it starts, must outlive the run.
-    builder.environment().remove(RunTag.VARIABLE);
+    builder.environment().remove(OwnerTag.VARIABLE);
     return builder;
   }
 }

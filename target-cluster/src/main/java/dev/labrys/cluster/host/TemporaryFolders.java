@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Temporary folders whose names contain a [RunTag], so that those of killed runs can be found.
+/// Temporary folders whose names contain a [OwnerTag], so that those of killed runs can be found.
 public final class TemporaryFolders implements Leftovers {
   private static final Pattern NAME = Pattern.compile("labrys-[a-z]+-(?<tag>\\w+)-\\d+");
 
@@ -28,7 +28,7 @@ public final class TemporaryFolders implements Leftovers {
   ///
   /// @param purpose a lower-case word that becomes part of the name
   public Path create(String purpose) throws IOException {
-    return Files.createTempDirectory(parent, "labrys-%s-%s-".formatted(purpose, RunTag.next()));
+    return Files.createTempDirectory(parent, "labrys-%s-%s-".formatted(purpose, OwnerTag.next()));
   }
 
   @Override
@@ -43,9 +43,9 @@ public final class TemporaryFolders implements Leftovers {
         .toList();
   }
 
-  private static Optional<RunTag> tag(Path file) {
+  private static Optional<OwnerTag> tag(Path file) {
     Matcher name = NAME.matcher(file.getFileName().toString());
-    return name.matches() ? RunTag.parse(name.group("tag")) : Optional.empty();
+    return name.matches() ? OwnerTag.parse(name.group("tag")) : Optional.empty();
   }
 
   /// Returns whether a file is a folder owned by this user. Other users may create matching names.

@@ -5,7 +5,7 @@ import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.Host;
 import dev.labrys.cluster.host.HostLease;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.Script;
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -36,7 +36,7 @@ final class LoopDisk {
   /// the name of the node.
   LoopDisk(NodeHome home, NodeId node) {
     this.lease = home.lease();
-    this.image = home.folder().resolve("%s.%s.labrys-disk".formatted(node, RunTag.next()));
+    this.image = home.folder().resolve("%s.%s.labrys-disk".formatted(node, OwnerTag.next()));
     this.folder = home.folder().resolve(node.name());
     this.mount = new HostLease.Change(NodeHome.NODES, "mount " + image);
   }

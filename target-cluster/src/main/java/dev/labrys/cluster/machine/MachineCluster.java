@@ -128,8 +128,8 @@ public abstract class MachineCluster<N extends MachineNode>
     return directAddress(node, port).isOpen();
   }
 
-  /// See [Runbook.Node#safeguard]. Nodes that Labrys has started end with the runner, so they need
-  /// nothing.
+  /// See [Runbook.Access#safeguard]. Nodes that Labrys has started end with the runner, so they
+  /// need nothing.
   protected Closeable safeguard(NodeSetup node, Runbook.Command command) throws IOException {
     return () -> {};
   }
@@ -380,7 +380,7 @@ public abstract class MachineCluster<N extends MachineNode>
   }
 
   @Override
-  public Runbook.Node access(NodeId node) {
+  public Runbook.Access access(NodeId node) {
     return new Setup(this, node);
   }
 
@@ -474,7 +474,8 @@ public abstract class MachineCluster<N extends MachineNode>
   }
 
   /// The cluster as one of its nodes sees it.
-  private record Setup(MachineCluster<?> cluster, NodeId node) implements NodeSetup, Runbook.Node {
+  private record Setup(MachineCluster<?> cluster, NodeId node)
+      implements NodeSetup, Runbook.Access {
     @Override
     public NodeId id() {
       return node;

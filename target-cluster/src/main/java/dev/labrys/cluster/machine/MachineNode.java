@@ -61,7 +61,7 @@ public interface MachineNode {
     return new Tracee(hostPid().orElseThrow(() -> new IOException("the node is down")), data());
   }
 
-  /// Runs a command where the node runs, even if the node is down. See [Runbook.Node#run].
+  /// Runs a command where the node runs, even if the node is down. See [Runbook.Access#run].
   String execute(List<String> command, Duration timeout) throws IOException;
 
   /// Keeps the next exit from being reported as unexpected, unless it shows a failure.

@@ -6,7 +6,7 @@ import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.Host;
 import dev.labrys.cluster.host.HostLease;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.Script;
 import dev.labrys.cluster.host.ShellWords;
 import java.io.Closeable;
@@ -55,7 +55,7 @@ final class PacketFilter {
     this.lease = lease;
     this.namespace = namespace;
     this.isOnBridge = isOnBridge;
-    this.table = (isOnBridge ? "bridge" : "inet") + " labrys_" + RunTag.next();
+    this.table = (isOnBridge ? "bridge" : "inet") + " labrys_" + OwnerTag.next();
   }
 
   /// Returns a filter for all packets on a local bridge.

@@ -1,7 +1,7 @@
 package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.Script;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Resource;
@@ -54,7 +54,7 @@ public final class ProcessCommands {
   }
 
   /// Returns the command that kills all processes with a tag.
-  public static List<String> destroyTagged(RunTag owner) {
+  public static List<String> destroyTagged(OwnerTag owner) {
     return SCRIPT.command("destroy_tagged", owner);
   }
 

@@ -4,7 +4,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ShutdownCleanup;
 import dev.labrys.cluster.host.Subnet;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// has its own IP address and can use any port.
 ///
 /// The bridge has its own namespace because the host firewall may drop bridged packets, as it does
-/// when Docker is installed. Each namespace has the [RunTag] in its name. The name of the host's
+/// when Docker is installed. Each namespace has the [OwnerTag] in its name. The name of the host's
 /// link is too short for that, so the link exists only while the bridge's namespace does.
 final class Namespaces implements AutoCloseable {
   private static final Path FOLDER = Path.of("/var/run/netns");
@@ -34,7 +34,7 @@ final class Namespaces implements AutoCloseable {
   /// The lower addresses are reserved for the bridge and for proxies.
   private static final int FIRST_NODE = 11;
 
-  private final RunTag owner = RunTag.next();
+  private final OwnerTag owner = OwnerTag.next();
   private final Subnet subnet;
   private final SortedMap<NodeId, String> addresses = new TreeMap<>();
   private final ShutdownCleanup shutdownCleanup =
@@ -72,7 +72,7 @@ final class Namespaces implements AutoCloseable {
     }
   }
 
-  private static Subnet freeSubnet(RunTag owner) throws IOException {
+  private static Subnet freeSubnet(OwnerTag owner) throws IOException {
     List<Subnet> usedSubnets = Subnet.ofThisMachine();
     return Subnet.candidates(owner.hashCode()).stream()
         .filter(subnet -> usedSubnets.stream().noneMatch(subnet::overlaps))
@@ -134,17 +134,17 @@ final class Namespaces implements AutoCloseable {
 
   /// Returns the name of the bridge's namespace. The names of the network's other namespaces begin
   /// with it.
-  static String name(RunTag owner) {
+  static String name(OwnerTag owner) {
     return PREFIX + owner;
   }
 
   /// Returns the owners of the networks that this user can remove.
-  static List<RunTag> owners() throws IOException {
+  static List<OwnerTag> owners() throws IOException {
     if (!Files.isWritable(FOLDER)) {
       return List.of();
     }
     return names(FOLDER, PREFIX + ".+")
-        .flatMap(name -> RunTag.parse(name.split("-", -1)[1]).stream())
+        .flatMap(name -> OwnerTag.parse(name.split("-", -1)[1]).stream())
         .distinct()
         .toList();
   }
@@ -182,7 +182,7 @@ final class Namespaces implements AutoCloseable {
   }
 
   /// Removes everything that belongs to the network of `owner`.
-  static void remove(RunTag owner) throws IOException {
+  static void remove(OwnerTag owner) throws IOException {
     // A command may fail because a link has disappeared together with its peer.
     Await.retry(
         TIMEOUT,
@@ -199,7 +199,7 @@ final class Namespaces implements AutoCloseable {
 
   /// Returns the commands that remove what is left of a network. The link is deleted first, because
   /// deleting it along with its namespace would be asynchronous.
-  private static String removalCommands(RunTag owner) throws IOException {
+  private static String removalCommands(OwnerTag owner) throws IOException {
     return Stream.concat(
             names(INTERFACES, "lab" + owner.shortId()).map(link -> "link del " + link + "\n"),
             names(FOLDER, name(owner) + "(-.+)?").map(namespace -> "netns del " + namespace + "\n"))

@@ -6,8 +6,8 @@ import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.Host;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessGuard;
-import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.host.ShellHost;
 import dev.labrys.cluster.machine.MachineNode;
 import dev.labrys.cluster.machine.NodeHome;
@@ -44,7 +44,7 @@ final class NodeProcess implements MachineNode {
   private final ShellHost host;
   private final NodeHome home;
   private final NodeLog log;
-  private final RunTag owner;
+  private final OwnerTag owner;
   private final UnaryOperator<List<String>> inNamespace;
   private final ExitWatch exits = new ExitWatch(this::exit);
   private volatile @Nullable NodeSession session;
@@ -60,7 +60,7 @@ final class NodeProcess implements MachineNode {
       NodeId node,
       NodeHome home,
       NodeLog log,
-      RunTag owner,
+      OwnerTag owner,
       UnaryOperator<List<String>> inNamespace) {
     this.node = node;
     this.host = (ShellHost) home.lease().host();
@@ -124,7 +124,7 @@ final class NodeProcess implements MachineNode {
   }
 
   private List<String> withEnvironment(List<String> command) {
-    List<String> words = new ArrayList<>(List.of("env", RunTag.VARIABLE + "=" + owner));
+    List<String> words = new ArrayList<>(List.of("env", OwnerTag.VARIABLE + "=" + owner));
     environment.forEach((name, value) -> words.add(name + "=" + value));
     words.addAll(command);
     return inNamespace.apply(words);

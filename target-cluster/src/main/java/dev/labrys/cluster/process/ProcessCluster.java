@@ -14,7 +14,7 @@ import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.HostLease;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.MachineCluster;
 import dev.labrys.cluster.machine.NodeHome;
@@ -46,7 +46,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess>
   private static final HostLease.Change PROCESSES =
       new HostLease.Change(NodeHome.NODES, "processes");
 
-  private final RunTag owner = RunTag.next();
+  private final OwnerTag owner = OwnerTag.next();
   private final Capabilities capabilities;
   private final TriggeredCrashes crashes = new TriggeredCrashes(this, machine);
   private Optional<Namespaces> namespaces = Optional.empty();

@@ -3,7 +3,7 @@ package dev.labrys.cluster.process;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.LocalHost;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.machine.ProcessCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,13 +17,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The processes that have a [RunTag] in their environment; none without `/proc`.
+/// The processes that have a [OwnerTag] in their environment; none without `/proc`.
 ///
 /// Nodes are rarely left behind, since their guard kills them when the runner exits. Usually only
 /// daemons remain, which have left the process group of their node.
 public final class ProcessLeftovers implements Leftovers {
 
-  private static final Pattern TAG = Pattern.compile("(?:^|\0)" + RunTag.VARIABLE + "=(\\w+)\0");
+  private static final Pattern TAG = Pattern.compile("(?:^|\0)" + OwnerTag.VARIABLE + "=(\\w+)\0");
 
   @Override
   public List<Leftover> list(CleanupScope scope) {
@@ -51,13 +51,13 @@ public final class ProcessLeftovers implements Leftovers {
   }
 
   /// Kills the processes with a tag, the groups that they lead, and any that they start meanwhile.
-  static void kill(RunTag owner) throws IOException {
+  static void kill(OwnerTag owner) throws IOException {
     LocalHost.INSTANCE.run(ProcessCommands.destroyTagged(owner));
   }
 
-  private static Map<RunTag, List<ProcessHandle>> byOwner() {
+  private static Map<OwnerTag, List<ProcessHandle>> byOwner() {
     ProcessHandle self = ProcessHandle.current();
-    Map<RunTag, List<ProcessHandle>> found = new LinkedHashMap<>();
+    Map<OwnerTag, List<ProcessHandle>> found = new LinkedHashMap<>();
     for (ProcessHandle process : ProcessHandle.allProcesses().toList()) {
       if (!process.equals(self)) {
         ownerOf(process)
@@ -67,11 +67,11 @@ public final class ProcessLeftovers implements Leftovers {
     return found;
   }
 
-  private static Optional<RunTag> ownerOf(ProcessHandle process) {
+  private static Optional<OwnerTag> ownerOf(ProcessHandle process) {
     try {
       Path environment = Path.of("/proc", Long.toString(process.pid()), "environ");
       Matcher tag = TAG.matcher(Files.readString(environment, StandardCharsets.ISO_8859_1));
-      return tag.find() ? RunTag.parse(tag.group(1)) : Optional.empty();
+      return tag.find() ? OwnerTag.parse(tag.group(1)) : Optional.empty();
     } catch (IOException _) {
       // The process has exited, or belongs to another user.
       return Optional.empty();

@@ -1,7 +1,7 @@
 package dev.labrys.cluster.process;
 
 import dev.labrys.cluster.Launch;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ public record ProgramCopy(Set<Path> paths, Path root) {
   ///
   /// @param runs the folder of the saved runs, which may be among the files of a project
   public static ProgramCopy upload(Set<Path> paths, Path runs, RemoteHost host) throws IOException {
-    Path root = host.lease().folder().resolve("files-" + RunTag.next().shortId());
+    Path root = host.lease().folder().resolve("files-" + OwnerTag.next().shortId());
     List<Path> outermost =
         paths.stream()
             .filter(path ->

@@ -107,7 +107,7 @@ public final class NodeLog {
     return line;
   }
 
-  /// See [dev.labrys.cluster.Runbook.Node#lastLines].
+  /// See [dev.labrys.cluster.Runbook.Access#lastLines].
   public synchronized Map<String, String> lastLines(Pattern pattern, UnaryOperator<String> topic)
       throws IOException {
     try (InputStream in = Files.newInputStream(file)) {

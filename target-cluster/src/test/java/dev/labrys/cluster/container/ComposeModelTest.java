@@ -25,7 +25,7 @@ final class ComposeModelTest {
           Subnet.parse("10.9.0.0/24").getFirst(),
           new Bridge("unused", Optional.empty()));
 
-  private final RunLabels run = RunLabels.begin();
+  private final ResourceLabels run = ResourceLabels.begin();
 
   @TempDir private Path team;
   @TempDir private Path scratch;

@@ -69,7 +69,7 @@ final class ContainerClusterTest {
   void findsOutWhatTheEngineCanMountWithoutCreatingIt() throws IOException {
     Engine engine = Engine.find();
     Image image = TestImage.ensure(engine);
-    RunLabels run = RunLabels.begin();
+    ResourceLabels run = ResourceLabels.begin();
     Path missing = folder.resolve("missing");
 
     assertThat(NewContainer.canMount(engine, run, image, folder)).isTrue();

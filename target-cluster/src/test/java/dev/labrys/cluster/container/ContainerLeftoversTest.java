@@ -3,8 +3,8 @@ package dev.labrys.cluster.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessIdentity;
-import dev.labrys.cluster.host.RunTag;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -89,12 +89,12 @@ final class ContainerLeftoversTest {
     String here = ProcessIdentity.self().place();
     ProcessIdentity gone = new ProcessIdentity(here, 999_999_999, "0");
     ProcessIdentity elsewhere = new ProcessIdentity("another machine", 999_999_999, "0");
-    List<RunLabels> runs =
+    List<ResourceLabels> runs =
         List.of(
-            new RunLabels(RunTag.of(gone, 0)),
-            new RunLabels(RunTag.of(elsewhere, 0)),
-            new RunLabels(RunTag.of(ProcessIdentity.self(), 0)));
-    for (RunLabels run : runs) {
+            new ResourceLabels(OwnerTag.of(gone, 0)),
+            new ResourceLabels(OwnerTag.of(elsewhere, 0)),
+            new ResourceLabels(OwnerTag.of(ProcessIdentity.self(), 0)));
+    for (ResourceLabels run : runs) {
       engine.client().createVolumeCmd().withName(run.name("v")).withLabels(run.labels()).exec();
     }
     engine.client().createVolumeCmd().withName("labrys-of-somebody").exec();
@@ -108,7 +108,7 @@ final class ContainerLeftoversTest {
       assertThat(RunResources.of(engine, runs.get(2).id())).hasSize(1);
       assertThat(RunResources.of(engine, "labrys-of-somebody")).hasSize(1);
     } finally {
-      for (RunLabels run : runs) {
+      for (ResourceLabels run : runs) {
         new EngineResources(engine).remove(run.id());
       }
       engine.client().removeVolumeCmd("labrys-of-somebody").exec();

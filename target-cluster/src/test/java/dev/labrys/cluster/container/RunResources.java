@@ -27,7 +27,7 @@ final class RunResources {
   /// Returns the runs of a process that have containers, networks or volumes.
   static List<String> runsOf(Engine engine, long pid) {
     DockerClient client = engine.client();
-    String label = RunLabels.OWNER;
+    String label = ResourceLabels.OWNER;
     List<Map<String, String>> labels = new ArrayList<>();
     client
         .listContainersCmd()
@@ -48,7 +48,7 @@ final class RunResources {
         .forEach(each -> labels.add(each.getLabels()));
     return labels.stream()
         .filter(each -> each.get(label).contains("_" + pid + "_"))
-        .map(each -> each.getOrDefault(RunLabels.LABEL, ""))
+        .map(each -> each.getOrDefault(ResourceLabels.LABEL, ""))
         .distinct()
         .toList();
   }

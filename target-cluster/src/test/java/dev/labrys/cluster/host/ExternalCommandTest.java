@@ -62,7 +62,7 @@ final class ExternalCommandTest {
 
   @Test
   void processIsTaggedWithThisJvm() throws IOException {
-    RunTag tag = new RunTag(shell("echo $" + RunTag.VARIABLE).output());
+    OwnerTag tag = new OwnerTag(shell("echo $" + OwnerTag.VARIABLE).output());
 
     assertThat(tag.runner()).contains(ProcessHandle.current());
   }

@@ -16,7 +16,7 @@ final class TemporaryFoldersTest {
     TemporaryFolders folders = new TemporaryFolders(parent);
     Path own = folders.create("test");
     ProcessIdentity self = ProcessIdentity.self();
-    RunTag gone = RunTag.of(new ProcessIdentity(self.place(), self.pid(), "long ago"), 1);
+    OwnerTag gone = OwnerTag.of(new ProcessIdentity(self.place(), self.pid(), "long ago"), 1);
     Path abandoned =
         Files.createDirectories(parent.resolve("labrys-test-%s-1".formatted(gone)).resolve("in"));
     Path foreign = Files.createDirectory(parent.resolve("labrys-test-other-1"));

@@ -9,8 +9,8 @@ import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessIdentity;
-import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ final class NamespacesTest {
   }
 
   /// Returns the names of all namespaces and links that belong to a network.
-  private static List<String> remains(RunTag id) throws IOException {
+  private static List<String> remains(OwnerTag id) throws IOException {
     try (Stream<Path> namespaces = Files.list(Path.of("/var/run/netns"));
         Stream<Path> links = Files.list(Path.of("/sys/class/net"))) {
       return Stream.concat(namespaces, links)
@@ -52,7 +52,7 @@ final class NamespacesTest {
     }
   }
 
-  private static RunTag networkOf(ProcessHandle runner) throws IOException {
+  private static OwnerTag networkOf(ProcessHandle runner) throws IOException {
     return Namespaces.owners().stream()
         .filter(owner -> owner.runner().equals(Optional.of(runner)))
         .findAny()
@@ -65,7 +65,7 @@ final class NamespacesTest {
 
   @Test
   void assignsAddressToEachNode() throws IOException {
-    RunTag id;
+    OwnerTag id;
     try (ProcessCluster cluster = ProcessCluster.start(options(), Sleeper.PRINTS_INTERFACES)) {
       id = networkOf(ProcessHandle.current());
       Address first = cluster.address(N1, new Party.Clients());
@@ -90,7 +90,7 @@ final class NamespacesTest {
   @Test
   void removesLeftoversOfKilledRunner() throws IOException {
     Process runner = KillableRunner.start(folder.resolve("run"), ProcessOptions.Network.NAMESPACES);
-    RunTag id = networkOf(runner.toHandle());
+    OwnerTag id = networkOf(runner.toHandle());
     NetworkLeftovers leftovers = new NetworkLeftovers();
     try {
       assertThat(leftovers.find(CleanupScope.ORPHANS)).doesNotContain("network labrys-" + id);
@@ -106,7 +106,7 @@ final class NamespacesTest {
   @Test
   void terminatedRunnerLeavesNoNetwork() throws IOException {
     Process runner = KillableRunner.start(folder.resolve("run"), ProcessOptions.Network.NAMESPACES);
-    RunTag id;
+    OwnerTag id;
     try {
       id = networkOf(runner.toHandle());
     } finally {
@@ -129,7 +129,7 @@ final class NamespacesTest {
             folder.resolve("run"), ProcessOptions.Network.NAMESPACES, Sleeper.GOOD);
     builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
     Process runner = builder.start();
-    RunTag id;
+    OwnerTag id;
     ProcessIdentity command;
     try {
       assertThat(Await.until(Duration.ofMinutes(1), () -> Files.exists(reached))).isTrue();

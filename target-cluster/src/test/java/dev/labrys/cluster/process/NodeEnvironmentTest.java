@@ -2,7 +2,7 @@ package dev.labrys.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +53,7 @@ final class NodeEnvironmentTest {
                   .contains("PATH")
                   .allMatch(name ->
                       NodeEnvironment.isDefault(name)
-                          || name.equals(RunTag.VARIABLE)
+                          || name.equals(OwnerTag.VARIABLE)
                           || SHELL_VARIABLES.contains(name)));
     }
   }

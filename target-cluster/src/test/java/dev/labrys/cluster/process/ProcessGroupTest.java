@@ -8,8 +8,8 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.LocalHost;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessStat;
-import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.machine.NodeHome;
 import dev.labrys.cluster.machine.ProcessCommands;
 import dev.labrys.cluster.watch.NodeLog;
@@ -164,7 +164,7 @@ final class ProcessGroupTest {
             N1,
             new NodeHome(HostLease.local(), folder),
             new NodeLog(folder.resolve("log"), List.of()),
-            RunTag.next(),
+            OwnerTag.next(),
             command -> command);
     process.start(
         new Launch(List.of("sleep", "1000"), new TreeMap<>(), new Readiness.Line("READY")));

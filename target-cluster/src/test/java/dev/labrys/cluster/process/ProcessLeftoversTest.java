@@ -6,8 +6,8 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessIdentity;
-import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 final class ProcessLeftoversTest {
   private static final ProcessIdentity SELF = ProcessIdentity.self();
-  private static final RunTag GONE =
-      RunTag.of(new ProcessIdentity(SELF.place(), SELF.pid(), "earlier"), 1);
-  private static final RunTag ELSEWHERE =
-      RunTag.of(new ProcessIdentity("another machine", SELF.pid(), "earlier"), 1);
+  private static final OwnerTag GONE =
+      OwnerTag.of(new ProcessIdentity(SELF.place(), SELF.pid(), "earlier"), 1);
+  private static final OwnerTag ELSEWHERE =
+      OwnerTag.of(new ProcessIdentity("another machine", SELF.pid(), "earlier"), 1);
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final List<Process> started = new ArrayList<>();
@@ -41,7 +41,7 @@ final class ProcessLeftoversTest {
   @Test
   void killsOnlyOrphans() throws IOException {
     Process orphan = start(GONE.text(), "echo; read _");
-    Process used = start(RunTag.next().text(), "echo; read _");
+    Process used = start(OwnerTag.next().text(), "echo; read _");
     Process remote = start(ELSEWHERE.text(), "echo; read _");
     Process foreign = start("malformed", "echo; read _");
 
@@ -84,7 +84,7 @@ final class ProcessLeftoversTest {
   /// Starts a script in its own process group, and waits for its first line.
   private Process start(String tag, String script) throws IOException {
     ProcessBuilder builder = new ProcessBuilder("setsid", "sh", "-c", script);
-    builder.environment().put(RunTag.VARIABLE, tag);
+    builder.environment().put(OwnerTag.VARIABLE, tag);
     started.add(builder.start());
     assertThat(started.getLast().getInputStream().read()).isEqualTo('\n');
     return started.getLast();

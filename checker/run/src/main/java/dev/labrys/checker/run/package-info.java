@@ -1,4 +1,4 @@
-/// The checks of a run. Each is a pure function of its record; start with [RunCheck].
+/// The checks of a run. Each is a pure function of its record; start with [Judgment].
 @NullMarked
 package dev.labrys.checker.run;
 

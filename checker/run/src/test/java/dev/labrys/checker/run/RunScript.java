@@ -282,8 +282,8 @@ public final class RunScript {
     clients().complete(process, Outcome.unknown(), new Value.MapOf(extras));
   }
 
-  public RunCheck check() {
-    return RunCheck.of(recorder.toRecord(), Optional.empty(), checks, SearchBudget.standard());
+  public Judgment check() {
+    return Judgment.of(recorder.toRecord(), Optional.empty(), checks, SearchBudget.standard());
   }
 
   /// Returns the check results of the given checkers.

@@ -2,7 +2,7 @@ package dev.labrys.harness.api;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.harness.engine.spec.RunBudget;
+import dev.labrys.harness.engine.spec.DefaultBudget;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.PlannedRun;
@@ -42,7 +42,7 @@ public record HuntBudget(
 
   /// Starts the clock. The deadline leaves time to stop the last runs.
   Deadline start(Deployment deployment, Deadline stop) {
-    Duration cleanup = RunBudget.of(deployment).cleanupTime();
+    Duration cleanup = DefaultBudget.of(deployment).cleanupTime();
     return time(deployment)
         .map(all -> stop.within(all.minus(Collections.min(List.of(all.dividedBy(10), cleanup)))))
         .orElse(stop);
@@ -64,7 +64,7 @@ public record HuntBudget(
 
   private Optional<Duration> time(Deployment deployment) {
     return limit.isEmpty() && runs.isEmpty()
-        ? Optional.of(RunBudget.of(deployment).huntTime())
+        ? Optional.of(DefaultBudget.of(deployment).huntTime())
         : limit;
   }
 

@@ -17,7 +17,7 @@ import dev.labrys.harness.report.SummaryText;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Monitor;
 import dev.labrys.harness.suite.results.PublishedResults;
-import dev.labrys.harness.suite.results.RunIndex;
+import dev.labrys.harness.suite.results.TestIndex;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.harness.systemfile.settings.TestSettings;
@@ -80,7 +80,7 @@ public final class RaftTest {
     Optional<String> faults = Optional.empty();
     Optional<Long> seed = Optional.empty();
     Optional<Long> runs = Optional.empty();
-    Path directory = Path.of(RunIndex.DEFAULT_DIRECTORY);
+    Path directory = Path.of(TestIndex.DEFAULT_DIRECTORY);
   }
 
   /// The changes that lead to [#choices], from which the choices of a copy are made.

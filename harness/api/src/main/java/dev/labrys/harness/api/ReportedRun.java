@@ -5,12 +5,12 @@ import dev.labrys.harness.engine.Run;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.harness.explain.RunReporter;
+import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.explain.RunText;
 import dev.labrys.harness.report.Listing;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Seconds;
-import dev.labrys.harness.suite.results.RunIndex;
+import dev.labrys.harness.suite.results.TestIndex;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,8 +32,8 @@ public record ReportedRun(RunResult result, RunReport report) {
   public static ReportedRun perform(Run run, BiConsumer<Progress.Snapshot, List<String>> onProgress)
       throws IOException {
     Path folder = run.folder().path();
-    try (RunIndex index =
-            new RunIndex(
+    try (TestIndex index =
+            new TestIndex(
                 folder.resolveSibling(""), folder, Listing.Kind.RUN, title(run.experiment()));
         ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
@@ -48,7 +48,7 @@ public record ReportedRun(RunResult result, RunReport report) {
       Future<?> _ =
           timer.scheduleWithFixedDelay(showProgress, 0, PROGRESS_MILLIS, TimeUnit.MILLISECONDS);
       RunResult result = run.perform();
-      RunReport report = RunReporter.write(run.folder(), result);
+      RunReport report = ReportWriter.write(run.folder(), result);
       index.finish(report);
       return new ReportedRun(result, report);
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.RemoteShell;
-import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.host.Subnet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ record Hosts(Path folder, String id, String network) implements AutoCloseable {
 
   private static Hosts start(Path folder, Optional<Service> service) throws IOException {
     Assumptions.assumeTrue("root".equals(System.getProperty("user.name")), "this needs root");
-    int hash = Objects.hash(RunTag.next());
+    int hash = Objects.hash(OwnerTag.next());
     List<Subnet> taken = Subnet.ofThisMachine();
     Subnet free =
         Subnet.candidates(hash).stream()

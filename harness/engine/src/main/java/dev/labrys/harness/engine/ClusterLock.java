@@ -4,7 +4,7 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import java.io.Closeable;
@@ -26,7 +26,7 @@ record ClusterLock(Client client, Value owner) implements Closeable {
   /// @param client a client of the cluster, which is closed with the lock
   /// @throws IOException if another run holds the lock or the cluster does not respond
   static ClusterLock acquire(Client client) throws IOException {
-    ClusterLock claim = new ClusterLock(client, Value.of(RunTag.next().text()));
+    ClusterLock claim = new ClusterLock(client, Value.of(OwnerTag.next().text()));
     try {
       claim.claim();
       return claim;
@@ -72,7 +72,7 @@ record ClusterLock(Client client, Value owner) implements Closeable {
   private static boolean isHeld(Value previous) {
     return previous instanceof Value.Text(String owner)
         && !previous.equals(FREE)
-        && !RunTag.parse(owner).map(RunTag::isGone).orElse(false);
+        && !OwnerTag.parse(owner).map(OwnerTag::isGone).orElse(false);
   }
 
   private Reply replace(Value previous, Value replacement) {

@@ -36,7 +36,7 @@ record ContainerDriver(ClusterPlan plan, Workspace workspace) implements RealDri
 
   @Override
   public Capabilities capabilities() throws IOException {
-    return RunLinks.probe(
+    return OpenLinks.probe(
         plan,
         ContainerCapabilities.probe(Engine.find(), program()),
         (nodes, links) -> links.add(nodes));
@@ -70,7 +70,7 @@ record ContainerDriver(ClusterPlan plan, Workspace workspace) implements RealDri
     ClusterOptions options =
         ClusterOptions.of(folder.nodes(), plan.nodeNames()).providing(NodeProvision.forAll(needs));
     return StartedCluster.start(
-        RunLinks.forContainers(plan, seed, needs),
+        OpenLinks.forContainers(plan, seed, needs),
         program,
         identities.stream().reduce((first, second) -> first + " and " + second),
         links ->

@@ -39,7 +39,7 @@ record HostsDriver(ClusterPlan plan, Workspace workspace, HostPool pool) impleme
     Program program = program();
     List<RemoteHost> hosts = pool.connections(plan.hosts());
     Capabilities nodes = pool.probe(plan, () -> ProcessCapabilities.probe(program, hosts));
-    try (RunLinks links = links(hosts, new Seed(0))) {
+    try (OpenLinks links = links(hosts, new Seed(0))) {
       return ProcessCapabilities.withLinks(nodes, links.links());
     }
   }
@@ -73,7 +73,7 @@ record HostsDriver(ClusterPlan plan, Workspace workspace, HostPool pool) impleme
       ClusterOptions options =
           ClusterOptions.of(folder.nodes(), plan.nodeNames())
               .providing(NodeProvision.forAll(needs));
-      RunLinks links = links(hosts, seed);
+      OpenLinks links = links(hosts, seed);
       return StartedCluster.start(
           links.closing(disconnect),
           program,
@@ -90,9 +90,9 @@ record HostsDriver(ClusterPlan plan, Workspace workspace, HostPool pool) impleme
     return byHost.get(plan.nodeNames().indexOf(node) % byHost.size());
   }
 
-  private RunLinks links(List<RemoteHost> hosts, Seed seed) throws IOException {
+  private OpenLinks links(List<RemoteHost> hosts, Seed seed) throws IOException {
     if (plan.links() instanceof LinkPlan.Kernel) {
-      return new RunLinks(
+      return new OpenLinks(
           KernelLinks.between(
               () -> plan.nodeNames().stream().map(node -> of(node, hosts).endpoint(node)).toList()),
           () -> {});
@@ -104,7 +104,7 @@ record HostsDriver(ClusterPlan plan, Workspace workspace, HostPool pool) impleme
       senders.addAll(
           List.of(InetAddress.getByName(host.address()), InetAddress.getByName(host.runner())));
     }
-    return RunLinks.embedded(plan.tested().framing(), seed, senders::contains);
+    return OpenLinks.embedded(plan.tested().framing(), seed, senders::contains);
   }
 
   private Program program() {

@@ -26,7 +26,7 @@ record ProcessDriver(ClusterPlan plan, Workspace workspace) implements RealDrive
 
   @Override
   public Capabilities capabilities() throws IOException {
-    return RunLinks.probe(
+    return OpenLinks.probe(
         plan, ProcessCapabilities.probe(program()), ProcessCapabilities::withLinks);
   }
 

@@ -73,7 +73,7 @@ public final class Run {
   private boolean keepsData;
   private Consumer<Simulation> preparation = _ -> {};
 
-  private Optional<RunTrace> trace = Optional.empty();
+  private Optional<StepTracer> trace = Optional.empty();
 
   private Run(Experiment experiment, RunFolder folder, Drivers drivers) {
     this.context = new RunContext(experiment);
@@ -126,7 +126,7 @@ public final class Run {
 
   /// Passes the trace of a simulated run, and its faults, to `lines`.
   public Run tracing(Consumer<Trace.Line> lines) {
-    trace = Optional.of(new RunTrace(lines));
+    trace = Optional.of(new StepTracer(lines));
     return this;
   }
 

@@ -5,7 +5,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Conclusion;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.RunCheck;
+import dev.labrys.checker.run.Judgment;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.checker.run.raft.Invariant;
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /// The record of a run, and what its checks have found. The engine ends here: stories, pages and
 /// statistics are made from a result, and can't change it.
-public record RunResult(RunRecord record, RunCheck check) {
+public record RunResult(RunRecord record, Judgment check) {
   /// The search budget. A single thread makes counterexamples deterministic and leaves CPUs for
   /// other runs.
   static final SearchBudget BUDGET = new SearchBudget(Duration.ofMinutes(1), 256L << 20, 1);
@@ -132,6 +132,6 @@ public record RunResult(RunRecord record, RunCheck check) {
   static RunResult of(RunFolder folder, Map<String, Check> checks, SearchBudget budget)
       throws IOException {
     RunRecord record = RunRecord.read(folder.files());
-    return new RunResult(record, RunCheck.of(record, checks, budget));
+    return new RunResult(record, Judgment.of(record, checks, budget));
   }
 }

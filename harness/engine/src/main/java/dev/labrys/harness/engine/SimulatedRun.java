@@ -1,7 +1,7 @@
 package dev.labrys.harness.engine;
 
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.RunCheck;
+import dev.labrys.checker.run.Judgment;
 import dev.labrys.checker.run.crash.Crashes;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.excuse.Excuses;
@@ -59,7 +59,7 @@ public final class SimulatedRun {
   private final Experiment experiment;
   private final SimulatedSystem system;
   private final Optional<String> version;
-  private Optional<Result> partial = Optional.empty();
+  private Optional<Recorded> partial = Optional.empty();
   private boolean endsAtViolation = true;
 
   /// Opens the recorder of a run.
@@ -70,7 +70,7 @@ public final class SimulatedRun {
   }
 
   /// The closed recorder of a run, and the check that has consumed the events of its nodes.
-  record Result(RunRecorder recorder, RaftCheck raft) {}
+  record Recorded(RunRecorder recorder, RaftCheck raft) {}
 
   /// Records the states that start or end a leader's term, and the errors that adapters inject.
   private record EntryObserver(RunRecorder recorder) implements Observer {
@@ -171,11 +171,11 @@ public final class SimulatedRun {
             RunRecorder::inMemory, simulation -> simulation.observe(new Canceler(isCanceled))));
   }
 
-  private RunResult judge(Result run) {
+  private RunResult judge(Recorded run) {
     RunRecord record = run.recorder().toRecord();
     return new RunResult(
         record,
-        RunCheck.of(
+        Judgment.of(
             record, Optional.of(run.raft()), context.workload().checks(), RunResult.BUDGET));
   }
 
@@ -192,7 +192,7 @@ public final class SimulatedRun {
       Consumer<Simulation> preparation)
       throws IOException {
     PrintedLines printed = new PrintedLines();
-    Result _ =
+    Recorded _ =
         perform(
             (setup, clock) -> RunRecorder.toFiles(folder.files(), setup, clock, listener),
             simulation -> {
@@ -206,7 +206,7 @@ public final class SimulatedRun {
   ///
   /// @param setup receives the simulation before its nodes start
   /// @throws IOException if the adapter can't be started
-  Result perform(Recording recording, Consumer<Simulation> setup) throws IOException {
+  Recorded perform(Recording recording, Consumer<Simulation> setup) throws IOException {
     int nodes = experiment.cluster().nodes();
     try (Simulation simulation =
             new Simulation(system, initialVoters(), nodes, new Seed(experiment.seed()));
@@ -217,7 +217,7 @@ public final class SimulatedRun {
               recorder.events(),
               simulation.features(),
               result -> result.violation().filter(each -> continuePast(each, recorder)).isEmpty());
-      partial = Optional.of(new Result(recorder, raft));
+      partial = Optional.of(new Recorded(recorder, raft));
       setup.accept(simulation);
       // The check comes last, so that the event that violates an invariant is recorded.
       simulation.observe(recorder.nodeEvents(simulation.features()));
@@ -257,14 +257,14 @@ public final class SimulatedRun {
         recorder.record(new Entry.CrashPointsSeen(cluster.crashPoints().seen()));
       }
       recorder.finish();
-      return new Result(recorder, raft);
+      return new Recorded(recorder, raft);
     } catch (InterruptedException e) {
       throw new IllegalStateException("a simulation never waits", e);
     }
   }
 
   /// Returns what was recorded, even if [#perform] has thrown; empty if the run never began.
-  Optional<Result> partialResult() {
+  Optional<Recorded> partialResult() {
     return partial;
   }
 

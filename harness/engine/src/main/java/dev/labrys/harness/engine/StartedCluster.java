@@ -67,12 +67,13 @@ public final class StartedCluster implements AutoCloseable {
   static StartedCluster start(
       ClusterPlan plan, Seed seed, Program program, Optional<String> image, Starter nodes)
       throws IOException {
-    return start(RunLinks.open(plan.links(), plan.tested().framing(), seed), program, image, nodes);
+    return start(
+        OpenLinks.open(plan.links(), plan.tested().framing(), seed), program, image, nodes);
   }
 
   /// Starts nodes on open links, which the result owns.
   static StartedCluster start(
-      RunLinks links, Program program, Optional<String> image, Starter nodes) throws IOException {
+      OpenLinks links, Program program, Optional<String> image, Starter nodes) throws IOException {
     try {
       Cluster cluster = nodes.start(links.links());
       try {
@@ -100,7 +101,7 @@ public final class StartedCluster implements AutoCloseable {
     }
   }
 
-  /// Returns [RunLinks#remark].
+  /// Returns [OpenLinks#remark].
   Optional<String> linkRemark() {
     return linkRemark;
   }

@@ -11,11 +11,11 @@ public final class Reports {
   private Reports() {}
 
   public static RunReport perform(Run run) throws IOException {
-    return RunReporter.write(run.folder(), run.perform());
+    return ReportWriter.write(run.folder(), run.perform());
   }
 
   /// Checks a run again, and returns its report.
   public static RunReport of(RunFolder folder) throws IOException {
-    return RunReporter.write(folder, RunResult.of(folder));
+    return ReportWriter.write(folder, RunResult.of(folder));
   }
 }

@@ -15,7 +15,7 @@ record Buckets(long nanos, int count) {
 
   private static final int[] MANTISSAS = {1, 2, 5};
 
-  static Buckets of(RunClock clock) {
+  static Buckets of(TimeAxis clock) {
     for (long power = 1; ; power *= 10) {
       for (int mantissa : MANTISSAS) {
         long length = power * mantissa;

@@ -8,14 +8,14 @@ import java.util.stream.Collectors;
 /// Test results in the XML format of JUnit, which CI servers display.
 public record JUnitReport(String name, List<Case> cases) {
   /// How a test case has ended.
-  public enum Result {
+  public enum Ending {
     PASSED,
     FAILURE,
     ERROR,
     SKIPPED;
 
     /// Returns the result for a verdict. Only a valid one passes.
-    public static Result of(Status status) {
+    public static Ending of(Status status) {
       return switch (status) {
         case VALID -> PASSED;
         case INVALID -> FAILURE;
@@ -25,10 +25,10 @@ public record JUnitReport(String name, List<Case> cases) {
   }
 
   /// One test case. The message and the details are written unless it has passed.
-  public record Case(String group, String name, Result result, String message, String details) {
+  public record Case(String group, String name, Ending result, String message, String details) {
     private String xml() {
       String body =
-          result == Result.PASSED
+          result == Ending.PASSED
               ? ""
               : "<%1$s message=\"%2$s\">%3$s</%1$s>"
                   .formatted(
@@ -51,13 +51,13 @@ public record JUnitReport(String name, List<Case> cases) {
         .formatted(
             escape(name),
             cases.size(),
-            count(Result.FAILURE),
-            count(Result.ERROR),
-            count(Result.SKIPPED),
+            count(Ending.FAILURE),
+            count(Ending.ERROR),
+            count(Ending.SKIPPED),
             cases.stream().map(Case::xml).collect(Collectors.joining()));
   }
 
-  private long count(Result result) {
+  private long count(Ending result) {
     return cases.stream().filter(each -> each.result() == result).count();
   }
 

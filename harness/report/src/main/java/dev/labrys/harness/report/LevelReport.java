@@ -1,7 +1,7 @@
 package dev.labrys.harness.report;
 
 import dev.labrys.checker.LevelVerdict;
-import dev.labrys.checker.isolation.Finding;
+import dev.labrys.checker.isolation.LevelFinding;
 import dev.labrys.checker.isolation.Witness;
 import dev.labrys.harness.report.Layout.Tone;
 import dev.labrys.history.FaultInterval;
@@ -65,12 +65,12 @@ public record LevelReport(String source, LevelVerdict verdict, List<FaultInterva
     }
   }
 
-  static String describe(Finding finding) {
+  static String describe(LevelFinding finding) {
     return switch (finding) {
-      case Finding.Holds holds -> "holds";
-      case Finding.Violated(Witness witness) -> "violated: " + witness.name();
-      case Finding.Unknown(String reason) -> "unknown: " + reason;
-      case Finding.Inapplicable(String reason) -> "not checked: " + reason;
+      case LevelFinding.Holds holds -> "holds";
+      case LevelFinding.Violated(Witness witness) -> "violated: " + witness.name();
+      case LevelFinding.Unknown(String reason) -> "unknown: " + reason;
+      case LevelFinding.Inapplicable(String reason) -> "not checked: " + reason;
     };
   }
 

@@ -24,7 +24,7 @@ record Sample(List<Operation> operations, int total) {
   /// Returns a sample of at most `limit` operations.
   ///
   /// @param all all operations, in invocation order
-  static Sample of(List<Operation> all, int limit, RunClock clock) {
+  static Sample of(List<Operation> all, int limit, TimeAxis clock) {
     if (all.size() <= limit) {
       return new Sample(all, all.size());
     }
@@ -42,7 +42,7 @@ record Sample(List<Operation> operations, int total) {
     return new Sample(kept.stream().mapToObj(all::get).toList(), all.size());
   }
 
-  private static BitSet extremes(List<Operation> all, int slices, RunClock clock) {
+  private static BitSet extremes(List<Operation> all, int slices, TimeAxis clock) {
     Comparator<Integer> byLatency = Comparator.comparingLong(i -> clock.latency(all.get(i)));
     Map<Integer, Integer> fastest = new HashMap<>();
     Map<Integer, Integer> slowest = new HashMap<>();

@@ -33,7 +33,7 @@ public record StallPage(
       String title, String outcome, boolean isStalled, String report, Optional<Chart> chart) {}
 
   /// The time from the stall until the clients return.
-  public record Chart(Interval time, Interval stall, String stalledNode, List<Node> nodes) {
+  public record Chart(Interval time, Interval stall, String stalledNode, List<Row> nodes) {
     long x(long nanos) {
       return GUTTER + (WIDTH - GUTTER) * (nanos - time.fromNanos()) / time.nanos();
     }
@@ -47,7 +47,7 @@ public record StallPage(
           .summaryStatistics();
     }
 
-    boolean isStuck(Node node) {
+    boolean isStuck(Row node) {
       return !node.committed().isEmpty()
           && node.committed().getLast().value() < lastIndexes().getMax();
     }
@@ -75,7 +75,7 @@ public record StallPage(
   /// What a node has reported during a [Chart]. It may report neither index.
   ///
   /// @param elections when it was first seen to lead each new term
-  public record Node(String name, List<Point> last, List<Point> committed, List<Point> elections) {
+  public record Row(String name, List<Point> last, List<Point> committed, List<Point> elections) {
     String describeIndexes() {
       return (last.isEmpty() ? "" : "last " + last.getLast().value() + ", ")
           + (committed.isEmpty() ? "no index" : "commit " + committed.getLast().value());

@@ -87,7 +87,7 @@ public record Summary(
       Story story,
       List<String> details,
       List<Path> directories,
-      List<Step> steps,
+      List<Suggestion> steps,
       Optional<String> repeat,
       Optional<Source> source) {
     String heading() {
@@ -96,7 +96,7 @@ public record Summary(
   }
 
   /// A suggested command, and its purpose in one word.
-  public record Step(String purpose, String command) {}
+  public record Suggestion(String purpose, String command) {}
 
   /// A line of a file in the user's checkout.
   public record Source(String file, int line) {}

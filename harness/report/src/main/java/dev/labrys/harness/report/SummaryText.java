@@ -50,7 +50,7 @@ public record SummaryText(Summary summary) {
     out.command("report", page);
     first.ifPresent(finding -> {
       // The paths of a night's runs are long, so it leaves the other commands to its page.
-      List<Summary.Step> steps = finding.steps();
+      List<Summary.Suggestion> steps = finding.steps();
       (summary.matrix().isEmpty() || steps.size() <= 2
               ? steps
               : List.of(steps.getFirst(), steps.getLast()))
@@ -136,7 +136,7 @@ public record SummaryText(Summary summary) {
         new JUnitReport.Case(
             group,
             "verdict",
-            JUnitReport.Result.of(summary.status()),
+            JUnitReport.Ending.of(summary.status()),
             summary.line(),
             remarks().collect(Collectors.joining("\n"))));
     cases.addAll(others);
@@ -145,7 +145,7 @@ public record SummaryText(Summary summary) {
           new JUnitReport.Case(
               group,
               finding.title(),
-              finding.novelty().fails() ? JUnitReport.Result.FAILURE : JUnitReport.Result.SKIPPED,
+              finding.novelty().fails() ? JUnitReport.Ending.FAILURE : JUnitReport.Ending.SKIPPED,
               finding.story().violation().describe(),
               story(finding) + "\n" + finding.repeat().orElse("")));
     }

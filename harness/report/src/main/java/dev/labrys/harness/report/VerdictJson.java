@@ -2,7 +2,7 @@ package dev.labrys.harness.report;
 
 import dev.labrys.checker.LevelVerdict;
 import dev.labrys.checker.Verdict;
-import dev.labrys.checker.isolation.Finding;
+import dev.labrys.checker.isolation.LevelFinding;
 import dev.labrys.checker.isolation.Witness;
 import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.history.Operation;
@@ -75,27 +75,27 @@ public final class VerdictJson {
           json.writeStringProperty("level", each.getKey().toString());
           finding(each.getValue());
         });
-    if (verdict.finding() instanceof Finding.Holds(List<Integer> certificate)) {
+    if (verdict.finding() instanceof LevelFinding.Holds(List<Integer> certificate)) {
       arrays.numbers("certificate", certificate, Integer::longValue);
     }
     json.writeEndObject();
   }
 
-  private void finding(Finding finding) {
+  private void finding(LevelFinding finding) {
     switch (finding) {
-      case Finding.Holds holds -> json.writeStringProperty("result", "holds");
-      case Finding.Violated(Witness witness) -> {
+      case LevelFinding.Holds holds -> json.writeStringProperty("result", "holds");
+      case LevelFinding.Violated(Witness witness) -> {
         json.writeStringProperty("result", "violated");
         json.writeStringProperty("anomaly", witness.name());
         arrays.objects("cases", witness.cases(), this::witnessCase);
         arrays.objects("operations", witness.operations(), this::operation);
         arrays.objects("evidence", witness.evidence(), this::operation);
       }
-      case Finding.Unknown(String reason) -> {
+      case LevelFinding.Unknown(String reason) -> {
         json.writeStringProperty("result", "unknown");
         json.writeStringProperty("reason", reason);
       }
-      case Finding.Inapplicable(String reason) -> {
+      case LevelFinding.Inapplicable(String reason) -> {
         json.writeStringProperty("result", "inapplicable");
         json.writeStringProperty("reason", reason);
       }

@@ -23,7 +23,7 @@ final class BucketsTest {
     "9000000000000000000, 50000000000000000, 181"
   })
   void usesRoundWidthAndBoundedCount(long end, long nanos, int count) {
-    assertThat(Buckets.of(new RunClock(end))).isEqualTo(new Buckets(nanos, count));
+    assertThat(Buckets.of(new TimeAxis(end))).isEqualTo(new Buckets(nanos, count));
   }
 
   @Test

@@ -58,7 +58,7 @@ final class SampleTest {
       all.add(RunReports.operation(i, "read", Outcome.ok(Value.nil()), 0, 5));
     }
 
-    assertThat(Sample.of(all, 100, new RunClock(1)).operations()).hasSizeBetween(90, 100);
+    assertThat(Sample.of(all, 100, new TimeAxis(1)).operations()).hasSizeBetween(90, 100);
   }
 
   private static List<Operation> operations(int count) {
@@ -73,7 +73,7 @@ final class SampleTest {
     return RunReports.operation(index, "read", outcome, index * MILLI, took);
   }
 
-  private static RunClock clock(List<Operation> all) {
-    return new RunClock((all.size() + 10) * MILLI);
+  private static TimeAxis clock(List<Operation> all) {
+    return new TimeAxis((all.size() + 10) * MILLI);
   }
 }

@@ -9,8 +9,8 @@ import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.Goal;
 import dev.labrys.harness.search.campaign.Monitor;
 import dev.labrys.harness.search.campaign.PlannedRun;
+import dev.labrys.harness.search.campaign.RunCategory;
 import dev.labrys.harness.search.campaign.RunExecutor;
-import dev.labrys.harness.search.campaign.RunOutcome;
 import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.hunt.Hunt;
 import dev.labrys.harness.suite.results.Origin;
@@ -125,7 +125,7 @@ public record Retest(
                 .formatted(
                     group,
                     tally.runs(count ->
-                        count.group().equals(group) && count.outcome() == RunOutcome.INVALID),
+                        count.group().equals(group) && count.outcome() == RunCategory.INVALID),
                     runs));
       }
     }
@@ -134,8 +134,8 @@ public record Retest(
       long clean =
           tally.runs(count ->
               count.group().equals(NEW_SEEDS)
-                  && (count.outcome() == RunOutcome.VALID
-                      || (count.isProbe() && count.outcome() == RunOutcome.VACUOUS)));
+                  && (count.outcome() == RunCategory.VALID
+                      || (count.isProbe() && count.outcome() == RunCategory.VACUOUS)));
       notes.add(
           "when this test was written, " + test.get().measured().describe(Math.toIntExact(clean)));
     }

@@ -19,19 +19,19 @@ final class Turns {
   /// Without a budget, a combination that has no verdict gets this many turns for each mix.
   private static final int MAX_ATTEMPTS = 4;
 
-  private final SequencedMap<CellRun, Integer> started = new LinkedHashMap<>();
-  private final List<CellRun> active = new ArrayList<>();
+  private final SequencedMap<CellCampaign, Integer> started = new LinkedHashMap<>();
+  private final List<CellCampaign> active = new ArrayList<>();
   private final boolean hasBudget;
 
   /// One turn, whose number is counted from 0.
-  record Turn(CellRun run, int number) {}
+  record Turn(CellCampaign run, int number) {}
 
   /// @param hasBudget whether to repeat the combinations until the deadline
-  Turns(List<CellRun> runs, Nights earlier, boolean hasBudget) {
+  Turns(List<CellCampaign> runs, Nights earlier, boolean hasBudget) {
     this.hasBudget = hasBudget;
     runs.stream()
         .sorted(
-            Comparator.comparing((CellRun run) -> run.cell().goal().kind() != Goal.Kind.CANARY)
+            Comparator.comparing((CellCampaign run) -> run.cell().goal().kind() != Goal.Kind.CANARY)
                 .thenComparingLong(run -> -nightsSincePass(run.cell(), earlier)))
         .forEach(run ->
             started.put(run, run.part().tally().runs(count -> !count.isProbe()) > 0 ? 1 : 0));
@@ -69,7 +69,7 @@ final class Turns {
   }
 
   private boolean isNeeded(Turn turn) {
-    CellRun run = turn.run();
+    CellCampaign run = turn.run();
     return hasBudget
         || turn.number() == 0
         || (turn.number() < MAX_ATTEMPTS * run.cell().mixes().size()
@@ -78,12 +78,12 @@ final class Turns {
   }
 
   /// An existing cluster, a Compose file, or the packet filters of hosts allow one run at a time.
-  private boolean isClusterBusy(CellRun run) {
+  private boolean isClusterBusy(CellCampaign run) {
     return cluster(run).isPresent()
         && active.stream().map(Turns::cluster).anyMatch(cluster(run)::equals);
   }
 
-  private static Optional<String> cluster(CellRun run) {
+  private static Optional<String> cluster(CellCampaign run) {
     ClusterPlan cluster = run.cell().cluster();
     return cluster
         .running()

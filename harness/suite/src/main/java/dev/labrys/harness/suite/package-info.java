@@ -1,5 +1,5 @@
 /// Suites: many runs of several systems, compared with those of earlier nights. Start reading at
-/// [dev.labrys.harness.suite.SuiteRun].
+/// [dev.labrys.harness.suite.NightRunner].
 @NullMarked
 package dev.labrys.harness.suite;
 

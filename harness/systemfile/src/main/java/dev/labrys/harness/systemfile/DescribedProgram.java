@@ -272,7 +272,7 @@ final class DescribedProgram
     return template.fill(placeholders);
   }
 
-  private void request(OperatorFields.Call call, Runbook.Node node) throws IOException {
+  private void request(OperatorFields.Call call, Runbook.Access node) throws IOException {
     Map<String, List<String>> placeholders = new HashMap<>(values());
     placeholders.put("id", List.of(node.id().name()));
     placeholders.put("number", List.of(Integer.toString(node.nodes().indexOf(node.id()) + 1)));
@@ -310,7 +310,7 @@ final class DescribedProgram
   /// Returns the status of a node, or empty if the system does not report one or the node's gateway
   /// has not started yet.
   @Override
-  public Optional<NodeStatus> status(Runbook.Node node, Duration timeout) {
+  public Optional<NodeStatus> status(Runbook.Access node, Duration timeout) {
     return statuses.status(node, timeout);
   }
 
@@ -320,7 +320,7 @@ final class DescribedProgram
   }
 
   @Override
-  public Optional<SortedMap<String, NodeStatus>> groups(Runbook.Node node, Duration timeout) {
+  public Optional<SortedMap<String, NodeStatus>> groups(Runbook.Access node, Duration timeout) {
     return statuses.groups(node, timeout);
   }
 
@@ -339,7 +339,7 @@ final class DescribedProgram
     return file.nodesUse("events");
   }
 
-  private String send(Runbook.Node node, String request, Duration timeout) throws IOException {
+  private String send(Runbook.Access node, String request, Duration timeout) throws IOException {
     return endpoints.send(node.id(), node.address(CLIENT_PORT), request, timeout);
   }
 
@@ -356,9 +356,9 @@ final class DescribedProgram
   }
 
   @Override
-  public void transfer(List<Runbook.Node> nodes, NodeId target) throws IOException {
+  public void transfer(List<Runbook.Access> nodes, NodeId target) throws IOException {
     // The ID of a node changes when it rejoins.
-    for (Runbook.Node node : nodes) {
+    for (Runbook.Access node : nodes) {
       if (node.id().equals(target)) {
         Optional<NodeStatus> _ = status(node, STATUS_TIMEOUT);
       }
@@ -372,8 +372,8 @@ final class DescribedProgram
   }
 
   @Override
-  public boolean members(List<Runbook.Node> nodes, SortedSet<NodeId> members) throws IOException {
-    List<NodeId> all = nodes.stream().map(Runbook.Node::id).toList();
+  public boolean members(List<Runbook.Access> nodes, SortedSet<NodeId> members) throws IOException {
+    List<NodeId> all = nodes.stream().map(Runbook.Access::id).toList();
     // A request may have taken effect even if it failed, so each is repeated until all succeed.
     for (NodeId node : all) {
       if (members.contains(node) && removed.contains(node)) {
@@ -395,7 +395,7 @@ final class DescribedProgram
   }
 
   @Override
-  public void promote(List<Runbook.Node> nodes, NodeId node) throws IOException {
+  public void promote(List<Runbook.Access> nodes, NodeId node) throws IOException {
     sendToLeader(nodes, "promote " + identity(node));
   }
 
@@ -434,7 +434,7 @@ final class DescribedProgram
     return true;
   }
 
-  private void sendToLeader(List<Runbook.Node> nodes, String request) throws IOException {
+  private void sendToLeader(List<Runbook.Access> nodes, String request) throws IOException {
     send(leaderAmong(nodes), request, ADMIN_TIMEOUT);
   }
 

@@ -124,7 +124,7 @@ final class Endpoints implements Closeable {
   /// @param placeholders those of the node
   NodeStatus role(
       ServerFields.Leader leader,
-      Runbook.Node node,
+      Runbook.Access node,
       Map<String, List<String>> placeholders,
       Duration timeout)
       throws IOException {
@@ -151,7 +151,7 @@ final class Endpoints implements Closeable {
 
   /// Finds the role of a node in each group that its log has mentioned since its last start.
   Map<String, NodeStatus> loggedGroups(
-      ServerFields.Leader leader, Runbook.Node node, Map<String, List<String>> placeholders)
+      ServerFields.Leader leader, Runbook.Access node, Map<String, List<String>> placeholders)
       throws IOException {
     requireRunning(node);
     LeaderPatterns patterns =
@@ -163,7 +163,7 @@ final class Endpoints implements Closeable {
     return groups;
   }
 
-  private static void requireRunning(Runbook.Node node) throws IOException {
+  private static void requireRunning(Runbook.Access node) throws IOException {
     if (!node.isRunning()) {
       throw new IOException(node.id() + " is not running");
     }
@@ -173,7 +173,7 @@ final class Endpoints implements Closeable {
   private static Map<String, String> lastLines(
       ServerFields.Leader leader,
       String until,
-      Runbook.Node node,
+      Runbook.Access node,
       Map<String, List<String>> placeholders)
       throws IOException {
     return node.lastLines(

@@ -24,7 +24,7 @@ record OperatorFields(
     Optional<Template> install,
     Map<String, String> templates,
     Optional<Duration> startTimeout,
-    List<Step> setup,
+    List<DeclaredTask> setup,
     List<Command> commands,
     Procedure upgrade,
     Procedure downgrade) {
@@ -47,9 +47,9 @@ record OperatorFields(
     }
   }
 
-  record Step(Call call, boolean isOnEachNode, Optional<String> role) {}
+  record DeclaredTask(Call call, boolean isOnEachNode, Optional<String> role) {}
 
-  record Procedure(List<Step> before, List<Step> after) {}
+  record Procedure(List<DeclaredTask> before, List<DeclaredTask> after) {}
 
   /// @param required for each of these settings, the values with which it is available
   record Command(
@@ -95,13 +95,14 @@ record OperatorFields(
         .orElse(new Procedure(List.of(), List.of()));
   }
 
-  private static List<Step> steps(YamlFields parent, Field field, TemplateParser templates) {
+  private static List<DeclaredTask> steps(
+      YamlFields parent, Field field, TemplateParser templates) {
     return parent.items(
         field.key(),
         yaml -> {
           YamlFields step = Field.SETUP.readNested(yaml);
           Yaml on = step.required(Field.SETUP_ON.key());
-          return new Step(
+          return new DeclaredTask(
               call(step, templates),
               switch (YamlFields.text(on)) {
                 case "one" -> false;
@@ -215,7 +216,7 @@ record OperatorFields(
             Stream.of(
                     setup, upgrade.before(), upgrade.after(), downgrade.before(), downgrade.after())
                 .flatMap(List::stream)
-                .map(Step::call),
+                .map(DeclaredTask::call),
             commands.stream()
                 .flatMap(
                     command -> Stream.concat(Stream.of(command.call()), command.undo().stream())));
@@ -250,7 +251,7 @@ record OperatorFields(
   /// Returns the runbook of an existing cluster. The command lines of a setup form a cluster, so
   /// only its requests apply.
   Runbook forExistingCluster(Launcher launcher, Caller caller) {
-    List<Step> requests = setup.stream().filter(step -> step.call().isRequest()).toList();
+    List<DeclaredTask> requests = setup.stream().filter(step -> step.call().isRequest()).toList();
     return new Runbook(
         startTimeout,
         bind(Field.SETUP, requests, launcher, caller),
@@ -272,7 +273,7 @@ record OperatorFields(
   }
 
   private static List<Runbook.Step> bind(
-      Field field, List<Step> steps, Launcher launcher, Caller caller) {
+      Field field, List<DeclaredTask> steps, Launcher launcher, Caller caller) {
     return steps.stream()
         .map(step ->
             new Runbook.Step(

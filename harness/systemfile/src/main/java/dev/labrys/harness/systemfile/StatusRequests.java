@@ -70,7 +70,7 @@ final class StatusRequests {
   }
 
   /// See [Program#status]. A cluster with roles has no leader of its own.
-  Optional<NodeStatus> status(Runbook.Node node, Duration timeout) {
+  Optional<NodeStatus> status(Runbook.Access node, Duration timeout) {
     ServerFields server = file.server();
     boolean hasOnlyGroups =
         (server.answersGroups() || server.logsGroups()) && !server.reportsStatus();
@@ -80,11 +80,11 @@ final class StatusRequests {
   }
 
   /// See [Program#groups].
-  Optional<SortedMap<String, NodeStatus>> groups(Runbook.Node node, Duration timeout) {
+  Optional<SortedMap<String, NodeStatus>> groups(Runbook.Access node, Duration timeout) {
     return send(node, timeout, limit -> requireNames(requestGroups(node, limit))).map(TreeMap::new);
   }
 
-  private <T> Optional<T> send(Runbook.Node node, Duration timeout, Request<T> request) {
+  private <T> Optional<T> send(Runbook.Access node, Duration timeout, Request<T> request) {
     boolean isTooShort =
         system.credentials().tls().isPresent() && timeout.compareTo(TLS_TIMEOUT) < 0;
     try {
@@ -97,7 +97,7 @@ final class StatusRequests {
     }
   }
 
-  private Optional<NodeStatus> requestStatus(Runbook.Node node, Duration timeout)
+  private Optional<NodeStatus> requestStatus(Runbook.Access node, Duration timeout)
       throws IOException {
     ServerFields server = file.of(node.id()).server();
     if (server.leader().isPresent() && !server.logsGroups()) {
@@ -119,7 +119,7 @@ final class StatusRequests {
     return status;
   }
 
-  private Optional<Map<String, NodeStatus>> requestGroups(Runbook.Node node, Duration timeout)
+  private Optional<Map<String, NodeStatus>> requestGroups(Runbook.Access node, Duration timeout)
       throws IOException {
     ServerFields server = file.of(node.id()).server();
     String role = file.roles().nameOf(node.id());

@@ -108,7 +108,7 @@ public final class Workspace implements AutoCloseable {
         .map(factory -> factory.image(chosen.with(settings)))
         .orElseGet(() ->
             image.isEmpty()
-                ? new ImageRecipe.Host()
+                ? new ImageRecipe.HostPrograms()
                 : ImageRecipe.of(releases.image(release.orElseGet(releases::initial), image)));
   }
 

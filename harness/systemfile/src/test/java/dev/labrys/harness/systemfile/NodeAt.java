@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /// The only node of a cluster, of which nothing but its address is known.
-record NodeAt(NodeId id, Address client) implements Runbook.Node {
+record NodeAt(NodeId id, Address client) implements Runbook.Access {
   @Override
   public List<NodeId> nodes() {
     return List.of(id);

@@ -273,7 +273,7 @@ final class SystemFileTest {
     SystemSettings containers = SystemSettings.of(Deployment.CONTAINERS);
 
     assertThat(workspace.image(system(STORE), containers, NodeId.numbered(1), Optional.empty()))
-        .isEqualTo(new ImageRecipe.Host());
+        .isEqualTo(new ImageRecipe.HostPrograms());
     assertThat(
             workspace.image(
                 system(STORE + "image: store:1\n"),

@@ -209,13 +209,13 @@ public record RaftProgram(
   }
 
   @Override
-  public void transfer(List<Runbook.Node> nodes, NodeId target) throws IOException {
+  public void transfer(List<Runbook.Access> nodes, NodeId target) throws IOException {
     send(leaderAmong(nodes)::address, "transfer " + target, TIMEOUT);
   }
 
   @Override
-  public boolean members(List<Runbook.Node> nodes, SortedSet<NodeId> members) throws IOException {
-    Runbook.Node leader = leaderAmong(nodes);
+  public boolean members(List<Runbook.Access> nodes, SortedSet<NodeId> members) throws IOException {
+    Runbook.Access leader = leaderAmong(nodes);
     try {
       send(leader::address, "members " + names(List.copyOf(members)), TIMEOUT);
       return true;
@@ -225,7 +225,7 @@ public record RaftProgram(
   }
 
   @Override
-  public Optional<NodeStatus> status(Runbook.Node node, Duration timeout) {
+  public Optional<NodeStatus> status(Runbook.Access node, Duration timeout) {
     return requestStatus(node::address, timeout).flatMap(LineStatus::parse);
   }
 

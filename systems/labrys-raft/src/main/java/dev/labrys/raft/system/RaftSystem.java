@@ -6,7 +6,7 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.raft.mutant.RaftSetup;
 import dev.labrys.raft.sim.SimulatedRaft;
 import dev.labrys.simulator.api.InProcessFactory;
@@ -41,7 +41,7 @@ public record RaftSystem() implements InProcessFactory {
                 Stream.of("--clock", settings.options().text(CLOCK)))
             .toList();
     // Concurrent runs may reuse each other's ports, so each cluster gets a unique name.
-    String unique = NAME + "-" + RunTag.next().text();
+    String unique = NAME + "-" + OwnerTag.next().text();
     if (settings.deployment() == Deployment.CONTAINERS) {
       return RaftProgram.inImage(unique, options).with(settings.extensions().commands());
     }

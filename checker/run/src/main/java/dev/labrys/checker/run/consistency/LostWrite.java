@@ -8,12 +8,12 @@ import dev.labrys.history.record.Timed;
 ///
 /// @param lastRead the last read that lacks it
 /// @param replica the node that lacks it; empty if every final read does
-public record LostWrite(Step lost, Step lastRead, String replica) {
+public record LostWrite(Access lost, Access lastRead, String replica) {
 
   /// A read or a write of one object: an operation, or a step of a transaction.
-  public record Step(Operation operation, Value object, boolean isWrite, Value value) {
+  public record Access(Operation operation, Value object, boolean isWrite, Value value) {
 
-    boolean precedes(Step later) {
+    boolean precedes(Access later) {
       return operation.isOk() && operation.returnPosition() < later.operation.callPosition();
     }
   }

@@ -2,7 +2,7 @@ package dev.labrys.checker.run.consistency;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.consistency.LostWrite.Step;
+import dev.labrys.checker.run.consistency.LostWrite.Access;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
@@ -41,7 +41,7 @@ public final class LostWrites {
   private final String model;
   private final Set<Operation> proven;
   private final List<Operation> operations;
-  private final Map<Value, List<Step>> writesByObject;
+  private final Map<Value, List<Access>> writesByObject;
 
   LostWrites(RunRecord record, String model) {
     this(record, model, Set.of());
@@ -57,7 +57,7 @@ public final class LostWrites {
         byObject(
             operations.stream()
                 .filter(each -> each.mayHaveHappened() && record.history().isWrite(each)),
-            Step::isWrite);
+            Access::isWrite);
   }
 
   /// Returns the lost writes of a run by the replica that lacks them. Those that the whole cluster
@@ -164,28 +164,29 @@ public final class LostWrites {
         .sorted(REGISTERS.contains(model) ? CHRONOLOGICAL.reversed() : CHRONOLOGICAL);
   }
 
-  private Map<Value, List<Step>> byObject(Stream<Operation> operations, Predicate<Step> filter) {
+  private Map<Value, List<Access>> byObject(
+      Stream<Operation> operations, Predicate<Access> filter) {
     return operations
         .flatMap(this::steps)
         .filter(filter)
-        .collect(Collectors.groupingBy(Step::object, LinkedHashMap::new, Collectors.toList()));
+        .collect(Collectors.groupingBy(Access::object, LinkedHashMap::new, Collectors.toList()));
   }
 
-  private Stream<Step> steps(Operation operation) {
+  private Stream<Access> steps(Operation operation) {
     if (operation.function().equals("txn")) {
       return OperationEffects.steps(operation.isOk() ? operation.output() : operation.input())
-          .map(step -> new Step(operation, step.object(), !step.isRead(), step.value()));
+          .map(step -> new Access(operation, step.object(), !step.isRead(), step.value()));
     }
     boolean isWrite = operation.callPosition() != LOCAL_CALL && record.history().isWrite(operation);
     return Stream.of(
-        new Step(
+        new Access(
             operation, operation.key(), isWrite, isWrite ? operation.input() : operation.output()));
   }
 
   /// Returns the writes that are missing from the reads of one object.
-  private Stream<Step> missing(List<Step> reads) {
-    List<Step> writes = writesByObject.getOrDefault(reads.getFirst().object(), List.of());
-    List<Step> acknowledged =
+  private Stream<Access> missing(List<Access> reads) {
+    List<Access> writes = writesByObject.getOrDefault(reads.getFirst().object(), List.of());
+    List<Access> acknowledged =
         writes.stream()
             .filter(write -> record.history().changedState(write.operation()))
             .filter(write -> write.precedes(reads.getFirst()))
@@ -206,11 +207,11 @@ public final class LostWrites {
 
   /// Finds the writes that were invoked after all writes that could have produced the final value
   /// had completed.
-  private static Stream<Step> writesAfterFinalValue(
-      List<Step> acknowledged, List<Step> writes, List<Step> reads) {
-    List<Step> sources = new ArrayList<>();
-    for (Value value : reads.stream().map(Step::value).distinct().toList()) {
-      List<Step> candidates = writes.stream().filter(write -> mayProduce(write, value)).toList();
+  private static Stream<Access> writesAfterFinalValue(
+      List<Access> acknowledged, List<Access> writes, List<Access> reads) {
+    List<Access> sources = new ArrayList<>();
+    for (Value value : reads.stream().map(Access::value).distinct().toList()) {
+      List<Access> candidates = writes.stream().filter(write -> mayProduce(write, value)).toList();
       if (candidates.isEmpty() && !value.isNil()) {
         // A value that was never written is corruption, not loss.
         return Stream.empty();
@@ -222,7 +223,7 @@ public final class LostWrites {
   }
 
   /// Returns whether a register may hold `value` right after `write`.
-  private static boolean mayProduce(Step write, Value value) {
+  private static boolean mayProduce(Access write, Value value) {
     return switch (write.operation().function()) {
       case "cas" -> write.value() instanceof Value.Sequence pair && pair.item(1).equals(value);
       case "append" ->
@@ -234,14 +235,14 @@ public final class LostWrites {
   }
 
   /// Returns whether the reads cover every offset of a log up to its end.
-  private static boolean isWholeLog(List<Step> reads) {
+  private static boolean isWholeLog(List<Access> reads) {
     Set<Long> offsets =
         reads.stream().map(read -> number(read.operation().input(), 0)).collect(Collectors.toSet());
     return Collections.max(offsets) < offsets.size()
         && reads.stream().anyMatch(read -> read.value().isNil());
   }
 
-  private static Stream<Step> missingElements(List<Step> acknowledged, List<Step> reads) {
+  private static Stream<Access> missingElements(List<Access> acknowledged, List<Access> reads) {
     Set<Value> present = new HashSet<>();
     reads.forEach(read ->
         OperationEffects.items(read.value()).map(LostWrites::payload).forEach(present::add));
@@ -257,9 +258,9 @@ public final class LostWrites {
 
   /// Finds the first acknowledged increment at which the running sum exceeds the largest final
   /// read. A sum does not tell which others are lost.
-  private static Stream<Step> lostIncrements(List<Step> acknowledged, List<Step> reads) {
+  private static Stream<Access> lostIncrements(List<Access> acknowledged, List<Access> reads) {
     long remaining = reads.stream().mapToLong(read -> number(read.value(), 0)).max().orElse(0);
-    for (Step addition : acknowledged) {
+    for (Access addition : acknowledged) {
       remaining -= number(addition.value(), 1);
       if (remaining < 0) {
         return Stream.of(addition);

@@ -6,8 +6,8 @@ import dev.labrys.checker.LevelVerdict;
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.isolation.AmbiguousWriteException;
-import dev.labrys.checker.isolation.Finding;
 import dev.labrys.checker.isolation.Level;
+import dev.labrys.checker.isolation.LevelFinding;
 import dev.labrys.checker.isolation.Transactions;
 import dev.labrys.checker.model.Call;
 import dev.labrys.checker.model.Model;
@@ -109,7 +109,7 @@ final class FileChecker {
 
   /// @param ending has the annotations of the history, and at least its last operation
   private static FileVerdict leveled(String name, LevelVerdict verdict, History ending) {
-    if (verdict.finding() instanceof Finding.Inapplicable) {
+    if (verdict.finding() instanceof LevelFinding.Inapplicable) {
       throw CommandFailure.usage(
           verdict.reason() + "; choose another --level, such as serializable");
     }

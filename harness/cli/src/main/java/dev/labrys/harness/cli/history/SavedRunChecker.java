@@ -14,11 +14,11 @@ import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.JsonFiles;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.engine.store.RunStore;
+import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.explain.ResultsFile;
-import dev.labrys.harness.explain.RunReporter;
 import dev.labrys.harness.explain.RunText;
 import dev.labrys.harness.report.RunReport;
-import dev.labrys.harness.suite.results.RunIndex;
+import dev.labrys.harness.suite.results.TestIndex;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,8 +74,8 @@ public final class SavedRunChecker {
       progress.show(done++, name);
       try {
         RunFolder folder = new RunFolder(terminal.path(name), isTrusted).requireFinished();
-        RunReport report = RunReporter.rewrite(folder, RunResult.of(folder, budget));
-        RunIndex.revise(folder.path(), report);
+        RunReport report = ReportWriter.rewrite(folder, RunResult.of(folder, budget));
+        TestIndex.revise(folder.path(), report);
         progress.clear();
         if (isJson) {
           terminal.print(JsonFiles.text(ResultsFile.of(report)));

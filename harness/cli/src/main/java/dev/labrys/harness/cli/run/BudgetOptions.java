@@ -5,7 +5,7 @@ import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.CountArgument;
 import dev.labrys.harness.cli.terminal.DurationArgument;
 import dev.labrys.harness.cli.terminal.ShardArgument;
-import dev.labrys.harness.engine.spec.RunBudget;
+import dev.labrys.harness.engine.spec.DefaultBudget;
 import dev.labrys.harness.search.campaign.Shard;
 import dev.labrys.history.Seed;
 import java.time.Duration;
@@ -26,9 +26,9 @@ final class BudgetOptions {
           "Time limit for the runs and for shrinking. Builds, hints and the replays that recognize"
               + " known bugs may exceed it. A run that is cut short counts only if it found a"
               + " violation. Default: none with --runs; otherwise "
-              + RunBudget.SIMULATED_MINUTES
+              + DefaultBudget.SIMULATED_MINUTES
               + "m in simulation, and "
-              + RunBudget.REAL_MINUTES
+              + DefaultBudget.REAL_MINUTES
               + "m on real clusters.")
   private @Nullable Duration limit;
 

@@ -202,7 +202,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
     terminal.warn("labrys: %s%n".formatted(step));
   }
 
-  private void show(SystemCheck.Result result) {
+  private void show(SystemCheck.Observation result) {
     allPassed &= result.passed();
     String grade =
         switch (result.grade()) {
@@ -240,7 +240,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
                     .orElse("valid")
                 : String.join("; ", verdict.reasons());
         show(
-            new SystemCheck.Result(
+            new SystemCheck.Observation(
                 verdict.passes(),
                 (verifies
                         ? (name + " " + control.settings()).strip()

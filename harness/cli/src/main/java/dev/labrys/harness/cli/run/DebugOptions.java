@@ -5,7 +5,7 @@ import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.explain.RunReporter;
+import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.StoryText;
 import dev.labrys.history.record.RunRecord;
@@ -114,7 +114,7 @@ final class DebugOptions {
     String step = wantsOrigin ? argument.substring(MESSAGE.length()) : argument;
     Optional<Violation.Id> target = run.readTarget();
     Story story =
-        RunReporter.explain(run, RunResult.of(run)).stories().stream()
+        ReportWriter.explain(run, RunResult.of(run)).stories().stream()
             .min(Comparator.comparing(each -> !target.equals(Optional.of(each.violation().id()))))
             .orElseThrow(() ->
                 CommandFailure.usage(

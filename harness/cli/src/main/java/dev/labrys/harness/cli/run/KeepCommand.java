@@ -114,7 +114,7 @@ public final class KeepCommand implements Callable<Integer> {
           options.authorize(each.toBuilder().huntContext(context).build(), terminal, drivers));
     }
 
-    Calibration.Result result = calibrate(candidates, runResult, violation, source);
+    Calibration.Calibrated result = calibrate(candidates, runResult, violation, source);
     Path directory =
         Files.createDirectories(home(saved.cluster().system()).resolve("testdata/labrys"));
     Path file =
@@ -134,7 +134,7 @@ public final class KeepCommand implements Callable<Integer> {
     return ExitCode.SUCCESS.code();
   }
 
-  private Calibration.Result calibrate(
+  private Calibration.Calibrated calibrate(
       List<Experiment> candidates, RunResult runResult, Violation violation, RunFolder source)
       throws IOException {
     ClusterPlan cluster = candidates.getFirst().cluster();
@@ -145,7 +145,7 @@ public final class KeepCommand implements Callable<Integer> {
     Optional<String> cause =
         executor.triage().cause(candidates.getFirst(), runResult, violation.id());
     Deadline deadline = Deadline.none().within(limit.multipliedBy(Calibration.MAX_PHASES));
-    Calibration.Result result =
+    Calibration.Calibrated result =
         new Calibration(executor, violation.id(), cause, deadline, screen)
             .perform(candidates, limit);
     CampaignOutcome.obstacles(result.tally()).reasons().stream()
@@ -163,7 +163,7 @@ public final class KeepCommand implements Callable<Integer> {
     return Files.isDirectory(path) ? path : path.resolveSibling("");
   }
 
-  private void print(Calibration.Result result, Path file) {
+  private void print(Calibration.Calibrated result, Path file) {
     terminal.say(
         "Wrote %s%n  %s%n  its runs take about %s on this machine, after the build%n"
             .formatted(

@@ -1,13 +1,13 @@
 package dev.labrys.harness.cli.run;
 
 import dev.labrys.cluster.host.ExternalCommand;
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.report.Listing;
-import dev.labrys.harness.suite.results.RunIndex;
+import dev.labrys.harness.suite.results.TestIndex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ public final class OpenCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "WHAT",
       description = "'latest', or the directory of one test or of many. Default: ${DEFAULT-VALUE}.")
-  private String target = RunIndex.DEFAULT_DIRECTORY;
+  private String target = TestIndex.DEFAULT_DIRECTORY;
 
   public OpenCommand(Terminal terminal) {
     this.terminal = terminal;
@@ -61,17 +61,17 @@ public final class OpenCommand implements Callable<Integer> {
     }
     ProcessBuilder builder = ExternalCommand.builder(List.of(browser.get(), address));
     // The browser belongs to the user, so `labrys clean` must not end it.
-    builder.environment().remove(RunTag.VARIABLE);
+    builder.environment().remove(OwnerTag.VARIABLE);
     builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
     return ExitCode.SUCCESS.code();
   }
 
   private Path page() throws IOException {
-    String name = target.equals(LATEST) ? RunIndex.DEFAULT_DIRECTORY : target;
+    String name = target.equals(LATEST) ? TestIndex.DEFAULT_DIRECTORY : target;
     Path directory = terminal.path(name).toAbsolutePath().normalize();
-    Map<Path, Listing> tests = RunIndex.list(directory);
+    Map<Path, Listing> tests = TestIndex.list(directory);
     if (!tests.isEmpty()) {
-      RunIndex.writePage(directory);
+      TestIndex.writePage(directory);
     }
     Stream<Path> latest =
         tests.entrySet().stream()
@@ -80,7 +80,7 @@ public final class OpenCommand implements Callable<Integer> {
     return Stream.concat(
             latest,
             Stream.of(
-                directory, new RunFolder(directory).report(), directory.resolve(RunIndex.PAGE)))
+                directory, new RunFolder(directory).report(), directory.resolve(TestIndex.PAGE)))
         .filter(page -> page.toString().endsWith(".html") && Files.isRegularFile(page))
         .findFirst()
         .orElseThrow(() ->

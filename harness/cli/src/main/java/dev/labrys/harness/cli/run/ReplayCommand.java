@@ -14,12 +14,12 @@ import dev.labrys.harness.engine.Drivers;
 import dev.labrys.harness.engine.Run;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.ClusterPlan;
+import dev.labrys.harness.engine.spec.DefaultBudget;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.ExperimentFile;
 import dev.labrys.harness.engine.spec.HuntContext;
 import dev.labrys.harness.engine.spec.KnownFindings;
 import dev.labrys.harness.engine.spec.RegressionTest;
-import dev.labrys.harness.engine.spec.RunBudget;
 import dev.labrys.harness.engine.store.Replay;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.explain.RunText;
@@ -141,7 +141,7 @@ public final class ReplayCommand implements Callable<Integer> {
       paramLabel = "N",
       description =
           "Number of new seeds to try. Default with --set or --system: "
-              + RunBudget.SIMULATED_SEEDS
+              + DefaultBudget.SIMULATED_SEEDS
               + " in simulation, otherwise"
               + " 3.")
   private @Nullable Integer seeds;
@@ -419,7 +419,7 @@ public final class ReplayCommand implements Callable<Integer> {
     return Retest.ofFix(
         saved.toBuilder().huntContext(context).build(),
         others,
-        seeds == null ? RunBudget.of(saved.cluster().deployment()).fixSeeds() : seeds,
+        seeds == null ? DefaultBudget.of(saved.cluster().deployment()).fixSeeds() : seeds,
         result.flatMap(run -> fixed.flatMap(run::invariantOf)));
   }
 

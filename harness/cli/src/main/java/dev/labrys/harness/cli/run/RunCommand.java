@@ -118,7 +118,7 @@ public final class RunCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     ClusterSelection selection = cluster.selection(system, terminal.path(""));
     if (output.isList()) {
-      terminal.say(RunList.text(selection.plan(SystemUnderTest::defaultDeployment), drivers));
+      terminal.say(SystemListing.text(selection.plan(SystemUnderTest::defaultDeployment), drivers));
       return ExitCode.SUCCESS.code();
     }
     if (output.keepsData() && !selection.hosts().isEmpty()) {

@@ -18,8 +18,8 @@ import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Reproduction;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Shrinker;
-import dev.labrys.harness.suite.results.RunIndex;
 import dev.labrys.harness.suite.results.Scope;
+import dev.labrys.harness.suite.results.TestIndex;
 import dev.labrys.history.record.Guarantee;
 import java.io.Closeable;
 import java.io.IOException;
@@ -116,8 +116,8 @@ public final class ShrinkCommand implements Callable<Integer> {
                 .distinct()
                 .toList());
     Path run = terminal.displayPath(saved.folder().path());
-    try (RunIndex index =
-        new RunIndex(
+    try (TestIndex index =
+        new TestIndex(
             terminal.folder(out),
             saved.folder().path(),
             Listing.Kind.RUN,

@@ -14,7 +14,7 @@ import dev.labrys.harness.engine.spec.AtomicFile;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.explain.RunReporter;
+import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.explain.stall.DeposingDelay;
 import dev.labrys.harness.explain.stall.Fix;
 import dev.labrys.harness.explain.stall.StallAnswer;
@@ -25,7 +25,7 @@ import dev.labrys.harness.report.Listing;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.StallPage;
-import dev.labrys.harness.suite.results.RunIndex;
+import dev.labrys.harness.suite.results.TestIndex;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Guarantee;
@@ -140,8 +140,8 @@ public final class SleepStallCommand implements Callable<Integer> {
     requirePrerequisites(cluster);
     Path summary = RunFolder.create(terminal.folder(out), "summary", Instant.now()).path();
     try (Closeable _ = terminal.stopOnInterrupt(() -> isInterrupted = true);
-        RunIndex index =
-            new RunIndex(
+        TestIndex index =
+            new TestIndex(
                 terminal.folder(out),
                 summary,
                 Listing.Kind.REPRO,
@@ -239,7 +239,7 @@ public final class SleepStallCommand implements Callable<Integer> {
         new CampaignScreen(terminal)
             .show(() -> "searching for the shortest delay that deposes the leader")) {
       result = run.perform();
-      search = RunReporter.write(run.folder(), result);
+      search = ReportWriter.write(run.folder(), result);
     }
     OptionalLong worst =
         cluster.deployment().has(Guarantee.VIRTUAL_TIME)
@@ -257,7 +257,7 @@ public final class SleepStallCommand implements Callable<Integer> {
   }
 
   /// Prints the answer, any other violations, and the path of the page.
-  private ExitCode conclude(Path summary, RunIndex index) throws IOException {
+  private ExitCode conclude(Path summary, TestIndex index) throws IOException {
     StallAnswer answer = StallAnswer.of(stalls).with(delay);
     terminal.say(
         "%s\n%s"

@@ -12,7 +12,7 @@ import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.explain.RunReporter;
+import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.search.campaign.Survival;
 import dev.labrys.harness.systemfile.SystemUnderTest;
@@ -160,7 +160,7 @@ public final class SurviveCommand implements Callable<Integer> {
         new CampaignScreen(terminal)
             .show(() -> failure + ": " + run.progress().snapshot().step())) {
       result = run.perform();
-      RunReporter.write(run.folder(), result);
+      ReportWriter.write(run.folder(), result);
     }
     Conclusion conclusion = result.conclusion();
     Optional<Survival> survival = Survival.of(result.record());

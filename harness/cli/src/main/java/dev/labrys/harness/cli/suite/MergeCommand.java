@@ -11,7 +11,7 @@ import dev.labrys.harness.suite.results.Nights;
 import dev.labrys.harness.suite.results.Publisher;
 import dev.labrys.harness.suite.results.Results;
 import dev.labrys.harness.suite.results.ResultsFolder;
-import dev.labrys.harness.suite.results.RunIndex;
+import dev.labrys.harness.suite.results.TestIndex;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ public final class MergeCommand implements Callable<Integer> {
       description =
           "Directory in which to save the failing runs and the summary. Default:"
               + " ${DEFAULT-VALUE}.")
-  private String out = RunIndex.DEFAULT_DIRECTORY;
+  private String out = TestIndex.DEFAULT_DIRECTORY;
 
   @Option(
       names = "--job",

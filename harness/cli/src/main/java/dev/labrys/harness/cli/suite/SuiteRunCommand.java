@@ -14,8 +14,8 @@ import dev.labrys.harness.engine.Drivers;
 import dev.labrys.harness.engine.store.Replay;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Shard;
+import dev.labrys.harness.suite.NightRunner;
 import dev.labrys.harness.suite.Suite;
-import dev.labrys.harness.suite.SuiteRun;
 import dev.labrys.harness.suite.results.Nights;
 import dev.labrys.harness.suite.results.Part;
 import dev.labrys.harness.suite.results.Results;
@@ -127,8 +127,8 @@ public final class SuiteRunCommand implements Callable<Integer> {
       throw CommandFailure.usage("--parallel must be at least 1");
     }
     Path out = terminal.folder(shared.out());
-    SuiteRun.Options options =
-        new SuiteRun.Options(
+    NightRunner.Options options =
+        new NightRunner.Options(
             out,
             history == null ? out : terminal.path(history),
             Optional.ofNullable(shard),
@@ -137,7 +137,7 @@ public final class SuiteRunCommand implements Callable<Integer> {
             resume);
     CampaignScreen screen = new CampaignScreen(terminal);
     screen.showExpired(suite.known());
-    SuiteRun run = prepare(suite, options, screen);
+    NightRunner run = prepare(suite, options, screen);
     Deadline deadline = Deadline.none();
     try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt);
         Closeable _ = run.publisher().list()) {
@@ -156,12 +156,12 @@ public final class SuiteRunCommand implements Callable<Integer> {
     }
   }
 
-  private SuiteRun prepare(Suite suite, SuiteRun.Options options, CampaignScreen screen)
+  private NightRunner prepare(Suite suite, NightRunner.Options options, CampaignScreen screen)
       throws IOException {
     Seed root = seed == null ? Seed.random() : new Seed(seed);
-    SuiteRun run;
+    NightRunner run;
     try {
-      run = new SuiteRun(suite, options, root, drivers, screen);
+      run = new NightRunner(suite, options, root, drivers, screen);
     } catch (ContainersUnavailable e) {
       throw CommandFailure.unavailable(
           "%s%nTo run the nodes as processes instead: %s suite run %s --deploy processes"

@@ -3,7 +3,7 @@ package dev.labrys.harness.cli.terminal;
 import dev.labrys.checker.Status;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.report.Listing;
-import dev.labrys.harness.suite.results.RunIndex;
+import dev.labrys.harness.suite.results.TestIndex;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -24,9 +24,9 @@ public final class LatestRun {
   }
 
   private static String find(Terminal terminal, String adjective, Predicate<Listing> filter) {
-    Path directory = terminal.path(RunIndex.DEFAULT_DIRECTORY).toAbsolutePath().normalize();
+    Path directory = terminal.path(TestIndex.DEFAULT_DIRECTORY).toAbsolutePath().normalize();
     Path run =
-        RunIndex.list(directory).entrySet().stream()
+        TestIndex.list(directory).entrySet().stream()
             .filter(test -> filter.test(test.getValue()))
             .flatMap(test ->
                 Stream.concat(
@@ -39,7 +39,7 @@ public final class LatestRun {
             .orElseThrow(() ->
                 CommandFailure.usage(
                     "there is no saved %srun in ./%s: name one as an argument"
-                        .formatted(adjective, RunIndex.DEFAULT_DIRECTORY)));
+                        .formatted(adjective, TestIndex.DEFAULT_DIRECTORY)));
     terminal.warn("labrys: using %s, from the latest %stest%n".formatted(run, adjective));
     return run.toString();
   }

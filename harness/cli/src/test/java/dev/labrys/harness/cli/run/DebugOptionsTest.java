@@ -7,7 +7,7 @@ import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.explain.RunReporter;
+import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.report.Story;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,7 +27,7 @@ final class DebugOptionsTest {
             Path.of(
                 "../explain/src/test/resources/dev/labrys/harness/explain/story/commits-old-terms"));
     List<Story.Step> steps =
-        RunReporter.explain(run, RunResult.of(run)).stories().getFirst().withoutContext().steps();
+        ReportWriter.explain(run, RunResult.of(run)).stories().getFirst().withoutContext().steps();
     int receipt =
         numberOf(
             steps, step -> step.origin().filter(from -> from.node() != step.node()).isPresent());

@@ -3,8 +3,8 @@ package dev.labrys.harness.cli.terminal;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessIdentity;
-import dev.labrys.cluster.host.RunTag;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ final class MachineInspection {
   /// Records the current networks, since links do not identify their creator.
   void recordNetworks() throws IOException {
     names(NAMESPACES)
-        .forEach(name -> links.add("lab" + new RunTag(name.split("-", -1)[1]).shortId()));
+        .forEach(name -> links.add("lab" + new OwnerTag(name.split("-", -1)[1]).shortId()));
   }
 
   /// @throws IOException if anything other than files is left
@@ -102,7 +102,7 @@ final class MachineInspection {
     return MARK.matcher(text)
         .results()
         .map(MatchResult::group)
-        .filter(mark -> RunTag.parse(mark).filter(run -> run.isIn(CleanupScope.ALL)).isPresent())
+        .filter(mark -> OwnerTag.parse(mark).filter(run -> run.isIn(CleanupScope.ALL)).isPresent())
         .map(mark -> "something with the mark %s: %s".formatted(mark, text.strip()))
         .toList();
   }

@@ -52,7 +52,7 @@ public final class DeterminismCheck {
   /// @return the run that failed
   /// @throws IOException if the system can't be started
   public static Optional<Experiment> perform(
-      SimulationDriver driver, Consumer<String> progress, Consumer<SystemCheck.Result> results)
+      SimulationDriver driver, Consumer<String> progress, Consumer<SystemCheck.Observation> results)
       throws IOException {
     ClusterPlan cluster = driver.plan();
     for (int seed = 1; seed <= SEEDS; seed++) {
@@ -68,9 +68,10 @@ public final class DeterminismCheck {
               .time(LOAD_TIME)
               .faults("auto:" + cluster.tested().defaultFaults())
               .build();
-      SystemCheck.Result result = check(experiment, driver);
+      SystemCheck.Observation result = check(experiment, driver);
       results.accept(
-          new SystemCheck.Result(result.passed(), "seed %d: %s".formatted(seed, result.text())));
+          new SystemCheck.Observation(
+              result.passed(), "seed %d: %s".formatted(seed, result.text())));
       if (!result.passed()) {
         return Optional.of(experiment);
       }
@@ -78,13 +79,14 @@ public final class DeterminismCheck {
     return Optional.empty();
   }
 
-  private static SystemCheck.Result check(Experiment experiment, Driver driver) throws IOException {
+  private static SystemCheck.Observation check(Experiment experiment, Driver driver)
+      throws IOException {
     SimulatedSystem system = driver.simulated().orElseThrow();
     system.stopIdleProcesses();
     TracedRun first = TracedRun.of(experiment, driver);
     Optional<String> failure = first.runResult().adapterFailure();
     if (failure.isPresent()) {
-      return new SystemCheck.Result(false, failure.get());
+      return new SystemCheck.Observation(false, failure.get());
     }
     TracedRun repeated = TracedRun.of(experiment, driver);
     system.stopIdleProcesses();
@@ -92,7 +94,7 @@ public final class DeterminismCheck {
     boolean isRepeatedSame = repeated.trace().equals(first.trace());
     boolean isFreshSame = fresh.trace().equals(first.trace());
     if (!isRepeatedSame || !isFreshSame) {
-      return new SystemCheck.Result(
+      return new SystemCheck.Observation(
           false,
           describeDifference(first, isRepeatedSame ? fresh : repeated)
               + likelyCause(isRepeatedSame, isFreshSame));
@@ -102,7 +104,7 @@ public final class DeterminismCheck {
     boolean hasWorked =
         conclusion.status() != Status.INVALID
             && first.runResult().history().operations().stream().anyMatch(Operation::isOk);
-    return new SystemCheck.Result(
+    return new SystemCheck.Observation(
         hasWorked,
         hasWorked ? same : same + ", but they failed: " + conclusion.reasons().getFirst());
   }

@@ -22,11 +22,11 @@ final class GroupCheck {
 
   private GroupCheck() {}
 
-  static SystemCheck.Result perform(StartedCluster started, ClusterPlan plan) {
+  static SystemCheck.Observation perform(StartedCluster started, ClusterPlan plan) {
     long deadline = System.nanoTime() + plan.recovery(TestSettings.NONE).toNanos();
     // Creating a client starts the gateways.
     try (Client _ = started.client(0, Client.Routing.LEADER)) {
-      SystemCheck.Result result = examine(started.cluster());
+      SystemCheck.Observation result = examine(started.cluster());
       while (!result.passed() && System.nanoTime() - deadline < 0 && Await.sleep(INTERVAL)) {
         result = examine(started.cluster());
       }
@@ -34,7 +34,7 @@ final class GroupCheck {
     }
   }
 
-  private static SystemCheck.Result examine(Cluster cluster) {
+  private static SystemCheck.Observation examine(Cluster cluster) {
     Map<String, List<String>> members = new TreeMap<>();
     Map<String, List<NodeId>> leaders = new TreeMap<>();
     for (NodeId node : cluster.nodes()) {
@@ -62,12 +62,12 @@ final class GroupCheck {
       }
     });
     return problems.isEmpty()
-        ? new SystemCheck.Result(
+        ? new SystemCheck.Observation(
             true,
             "each group has one leader: "
                 + leaders.entrySet().stream()
                     .map(group -> "%s (%s)".formatted(group.getKey(), group.getValue().getFirst()))
                     .collect(Collectors.joining(", ")))
-        : new SystemCheck.Result(false, String.join("; ", problems));
+        : new SystemCheck.Observation(false, String.join("; ", problems));
   }
 }

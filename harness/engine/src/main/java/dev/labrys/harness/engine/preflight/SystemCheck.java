@@ -61,7 +61,7 @@ public final class SystemCheck {
   /// At least that of runs, so that the check sees every reply that they can see.
   private final Duration timeout;
 
-  private final Consumer<Result> listener;
+  private final Consumer<Observation> listener;
   private final AtomicLong keys = new AtomicLong();
   private final List<Request> requests = Collections.synchronizedList(new ArrayList<>());
   private volatile boolean isStopped;
@@ -72,8 +72,8 @@ public final class SystemCheck {
   /// A result of the check.
   ///
   /// @param text the message, which suggests a fix if the check failed
-  public record Result(Grade grade, String text) {
-    public Result(boolean passed, String text) {
+  public record Observation(Grade grade, String text) {
+    public Observation(boolean passed, String text) {
       this(passed ? Grade.PASSED : Grade.FAILED, text);
     }
 
@@ -93,7 +93,7 @@ public final class SystemCheck {
   /// A request that writes a key's number as its value, and the reply.
   private record Request(String function, long key, NodeId node, Reply reply) {}
 
-  private SystemCheck(StartedCluster started, ClusterPlan plan, Consumer<Result> listener) {
+  private SystemCheck(StartedCluster started, ClusterPlan plan, Consumer<Observation> listener) {
     this.started = started;
     this.cluster = started.cluster();
     this.electionTimeoutNanos = plan.electionTimeout().toNanos();
@@ -116,11 +116,11 @@ public final class SystemCheck {
       RunFolder folder,
       RealDriver driver,
       Consumer<String> progress,
-      Consumer<Result> listener)
+      Consumer<Observation> listener)
       throws IOException {
     progress.accept("starting " + plan.nodesText());
     try (StartedCluster started = driver.start(folder, new Seed(1), Set.of())) {
-      listener.accept(new Result(true, "the nodes start"));
+      listener.accept(new Observation(true, "the nodes start"));
       if (plan.operations().supports(MODEL)) {
         new SystemCheck(started, plan, listener).perform(progress);
       }
@@ -213,11 +213,11 @@ public final class SystemCheck {
   }
 
   private void report(boolean passed, String text) {
-    listener.accept(new Result(passed, text));
+    listener.accept(new Observation(passed, text));
   }
 
   private void warn(String text) {
-    listener.accept(new Result(Grade.WARNING, text));
+    listener.accept(new Observation(Grade.WARNING, text));
   }
 
   /// Retries a write until it succeeds, for up to ten election timeouts.

@@ -71,7 +71,7 @@ final class WipeCheck {
     this.plan = plan;
   }
 
-  SystemCheck.Result perform() throws IOException {
+  SystemCheck.Observation perform() throws IOException {
     List<Read> reads = new ArrayList<>();
     for (String workload : workloads()) {
       for (Action action : write(SupportedWorkloads.of(plan).require(workload))) {
@@ -85,7 +85,7 @@ final class WipeCheck {
       }
     }
     if (reads.isEmpty()) {
-      return new SystemCheck.Result(
+      return new SystemCheck.Observation(
           false,
           "no workload has final reads, so the deletion of its data can't be tested: add them, or"
               + " add a broken configuration under 'verify' and use --verify");
@@ -95,7 +95,7 @@ final class WipeCheck {
     reads.removeIf(
         read -> !read.isDestructive() && !read.findsData(before.getOrDefault(read, Value.nil())));
     if (reads.isEmpty()) {
-      return new SystemCheck.Result(
+      return new SystemCheck.Observation(
           false, "no data could be written and read back, so its deletion can't be tested");
     }
     restartWithoutFiles();
@@ -104,7 +104,7 @@ final class WipeCheck {
     reads.forEach(read -> unanswered.add(read.action().model()));
     after.keySet().forEach(read -> unanswered.remove(read.action().model()));
     if (!unanswered.isEmpty()) {
-      return new SystemCheck.Result(
+      return new SystemCheck.Observation(
           false,
           "no read of %s succeeded after the files of all nodes were deleted, so it is unknown whether the data is gone; a gateway must reconnect"
               .formatted(String.join(" or ", unanswered)));
@@ -114,15 +114,15 @@ final class WipeCheck {
         .findFirst()
         .map(read -> failure(read.getKey(), read.getValue()))
         .orElseGet(() ->
-            new SystemCheck.Result(
+            new SystemCheck.Observation(
                 true,
                 "the data is gone when the files of all nodes are deleted (%d of %d reads were answered)"
                     .formatted(after.size(), reads.size())));
   }
 
-  private static SystemCheck.Result failure(Read read, Value output) {
+  private static SystemCheck.Observation failure(Read read, Value output) {
     Action action = read.action();
-    return new SystemCheck.Result(
+    return new SystemCheck.Observation(
         false,
         "the files of all nodes were deleted, but %s of key %s of %s through %s still returns %s: nodes must keep their data in {data} (for an image that uses its working directory, add 'WORKDIR /data'), and a gateway must not answer from its own memory"
             .formatted(

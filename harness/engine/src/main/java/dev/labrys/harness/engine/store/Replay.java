@@ -1,8 +1,8 @@
 package dev.labrys.harness.engine.store;
 
 import dev.labrys.cluster.host.ShellWords;
+import dev.labrys.harness.engine.spec.DefaultBudget;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.harness.engine.spec.RunBudget;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,7 +48,7 @@ public record Replay(Experiment experiment, RunFolder folder) {
 
   /// Returns the number of new seeds with which a fix is tested.
   public static int defaultSeeds(Experiment experiment) {
-    return RunBudget.of(experiment.cluster().deployment()).fixSeeds();
+    return DefaultBudget.of(experiment.cluster().deployment()).fixSeeds();
   }
 
   /// Returns the command that shrinks a run.

@@ -6,7 +6,7 @@ import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.RunCheck;
+import dev.labrys.checker.run.Judgment;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.consistency.LostWrites;
 import dev.labrys.checker.run.coverage.Coverage;
@@ -153,7 +153,7 @@ final class AuditTest {
     RunRecord record = recorder.toRecord();
     return new Audited(
         record,
-        RunCheck.of(record, Optional.empty(), Map.of(), SearchBudget.standard()).checkResults());
+        Judgment.of(record, Optional.empty(), Map.of(), SearchBudget.standard()).checkResults());
   }
 
   private void poll(RunRecorder recorder) {

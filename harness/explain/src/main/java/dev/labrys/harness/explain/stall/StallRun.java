@@ -8,7 +8,7 @@ import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.Experiment.NemesisPlan;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.explain.RunReporter;
+import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.StallPage;
 import dev.labrys.harness.systemfile.SystemUnderTest;
@@ -49,7 +49,7 @@ public record StallRun(
   public static StallRun perform(Run run, ClusterPlan cluster, SleepStall stall)
       throws IOException {
     RunResult result = run.perform();
-    RunReport report = RunReporter.write(run.folder(), result);
+    RunReport report = ReportWriter.write(run.folder(), result);
     StallTimeline timeline =
         new StallTimeline(
             cluster.nodeNames(), report.faults(), result.record().events().all(Entry.Polled.class));

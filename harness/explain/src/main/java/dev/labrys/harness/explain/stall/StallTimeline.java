@@ -108,7 +108,7 @@ public record StallTimeline(
                 nodes.stream()
                     .map(node -> {
                       Set<Long> terms = new HashSet<>(Set.of(stalled.getValue().term()));
-                      return new StallPage.Node(
+                      return new StallPage.Row(
                           node.name(),
                           points(node, time, status -> status.log().last()),
                           points(node, time, StallTimeline::committed),

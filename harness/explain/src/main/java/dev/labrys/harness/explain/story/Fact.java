@@ -109,9 +109,8 @@ sealed interface Fact {
   record ChangedSettings(List<String> assignments) implements Fact {}
 
   /// The most frequent results of the operations since a time.
-  record Results(long fromNanos, List<Map.Entry<Result, Long>> counts, long others)
-      implements Fact {
-    record Result(String function, boolean isOk, String error) {}
+  record Results(long fromNanos, List<Map.Entry<Reply, Long>> counts, long others) implements Fact {
+    record Reply(String function, boolean isOk, String error) {}
   }
 
   /// No write has succeeded between this time and the violation.

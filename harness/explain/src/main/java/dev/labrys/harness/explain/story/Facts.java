@@ -217,7 +217,7 @@ record Facts(
 
   Fact.Results results(long fromNanos) {
     Map<Integer, String> errors = record.history().errors();
-    Map<Fact.Results.Result, Long> counts =
+    Map<Fact.Results.Reply, Long> counts =
         report.history().operations().stream()
             .filter(operation ->
                 operation.returnTime() >= fromNanos
@@ -225,7 +225,7 @@ record Facts(
             .collect(
                 Collectors.groupingBy(
                     operation ->
-                        new Fact.Results.Result(
+                        new Fact.Results.Reply(
                             operation.function(),
                             operation.isOk(),
                             ID.matcher(errors.getOrDefault(operation.index(), ""))

@@ -161,8 +161,8 @@ record Wording(int nodes, boolean knowsRoles) {
             Sentences.names(repetition.alike().stream().map(each -> each.node).toList()));
   }
 
-  private static String result(Map.Entry<Fact.Results.Result, Long> count) {
-    Fact.Results.Result result = count.getKey();
+  private static String result(Map.Entry<Fact.Results.Reply, Long> count) {
+    Fact.Results.Reply result = count.getKey();
     String error = result.error().isEmpty() ? "no error message" : result.error();
     return "%,d x %s%s"
         .formatted(

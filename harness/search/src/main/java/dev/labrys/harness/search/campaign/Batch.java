@@ -50,7 +50,8 @@ final class Batch {
 
   /// The runs that have started but are not counted yet, in order, with their results once they
   /// have finished.
-  private final SequencedMap<PlannedRun, Optional<Campaign.Result>> pending = new LinkedHashMap<>();
+  private final SequencedMap<PlannedRun, Optional<Campaign.Attempt>> pending =
+      new LinkedHashMap<>();
 
   private long runsLeft;
   private volatile boolean isStopped;
@@ -143,7 +144,7 @@ final class Batch {
     return next;
   }
 
-  private synchronized void finish(PlannedRun run, Campaign.Result result) {
+  private synchronized void finish(PlannedRun run, Campaign.Attempt result) {
     if (!executor.has(Guarantee.REPEATABLE)) {
       pending.remove(run);
       count(result);
@@ -155,7 +156,7 @@ final class Batch {
     }
   }
 
-  private void count(Campaign.Result result) {
+  private void count(Campaign.Attempt result) {
     unreported.addAll(campaign.add(result));
     if (budget.isEnough().test(campaign.tally())) {
       isStopped = true;

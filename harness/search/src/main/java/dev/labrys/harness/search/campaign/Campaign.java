@@ -69,8 +69,8 @@ public final class Campaign {
   /// The result of one run.
   ///
   /// @param experiment the experiment of the run; empty if the run failed to execute
-  record Result(Tally tally, Optional<Experiment> experiment, boolean hasAnomaly) {
-    Result(Tally tally, Optional<Experiment> experiment) {
+  record Attempt(Tally tally, Optional<Experiment> experiment, boolean hasAnomaly) {
+    Attempt(Tally tally, Optional<Experiment> experiment) {
       this(tally, experiment, false);
     }
 
@@ -80,11 +80,11 @@ public final class Campaign {
       return !hasAnomaly
           && tally.findings().isEmpty()
           && tally.undecided().stream()
-              .anyMatch(each -> each.outcome() == RunOutcome.INCONCLUSIVE && each.preventsPass());
+              .anyMatch(each -> each.outcome() == RunCategory.INCONCLUSIVE && each.preventsPass());
     }
 
     /// The result of a run that was cut short.
-    static final Result NONE = new Result(Tally.EMPTY, Optional.empty());
+    static final Attempt NONE = new Attempt(Tally.EMPTY, Optional.empty());
   }
 
   public Campaign(RunExecutor executor) {
@@ -163,31 +163,31 @@ public final class Campaign {
 
   /// Performs one run. A real run that was merely unlucky is repeated, and is excused if that is
   /// valid.
-  Result execute(PlannedRun run, Worker worker, Deadline deadline) {
-    Result first = attempt(run, worker, deadline);
+  Attempt execute(PlannedRun run, Worker worker, Deadline deadline) {
+    Attempt first = attempt(run, worker, deadline);
     if (executor.has(Guarantee.VIRTUAL_TIME) || !first.isUnlucky() || deadline.isOver()) {
       return first;
     }
-    Result second = attempt(run.repeated(), worker, deadline);
-    boolean isExcused = second.tally().runs(RunOutcome.VALID) > 0;
+    Attempt second = attempt(run.repeated(), worker, deadline);
+    boolean isExcused = second.tally().runs(RunCategory.VALID) > 0;
     List<Finding> _ =
         add(
             isExcused
-                ? new Result(
+                ? new Attempt(
                     first.tally().map(each -> each, Undecided::excused), first.experiment())
                 : first);
     return second;
   }
 
   /// If the deadline cuts a run short, only what it has proven counts.
-  private Result attempt(PlannedRun run, Worker worker, Deadline deadline) {
+  private Attempt attempt(PlannedRun run, Worker worker, Deadline deadline) {
     long start = System.nanoTime();
     try {
       Experiment experiment = run.experiment().get();
       Optional<Worker.Reply> reply = worker.perform(run.id(), experiment).filter(this::isFamiliar);
       if (reply.isPresent()) {
         slowestRunNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
-        return new Result(reply.get().tally(), Optional.of(experiment));
+        return new Attempt(reply.get().tally(), Optional.of(experiment));
       }
       long childStart = System.nanoTime();
       RunResult runResult = executor.perform(experiment, deadline, _ -> true);
@@ -204,11 +204,11 @@ public final class Campaign {
               .noneMatch(check -> check.isAnomaly() || check.status() == Status.UNKNOWN)) {
         executor.discard(experiment);
         // The run that takes a minority away is the longest, and shorter ones can't replace it.
-        return new Result(
+        return new Attempt(
             Tally.EMPTY.expecting(Evidence.ofAvailability(runResult.record().events())),
             Optional.empty());
       }
-      return new Result(
+      return new Attempt(
           result,
           Optional.of(experiment),
           runResult.checkResults().stream().anyMatch(CheckResult::isAnomaly));
@@ -234,26 +234,26 @@ public final class Campaign {
   /// Returns the result of a run that failed to execute, or no result if it was being stopped.
   /// Stopping a real run can make it fail, and so can an interrupt, which reaches child processes
   /// too.
-  private Result failure(Tally result, Deadline deadline) {
+  private Attempt failure(Tally result, Deadline deadline) {
     boolean isStopped =
         executor.has(Guarantee.VIRTUAL_TIME) ? deadline.isInterrupted() : deadline.isOver();
-    return isStopped ? Result.NONE : new Result(result, Optional.empty());
+    return isStopped ? Attempt.NONE : new Attempt(result, Optional.empty());
   }
 
   /// Keeps a run that would never end from disappearing at the deadline.
-  Result cutShort(RunId run, long nanos) {
+  Attempt cutShort(RunId run, long nanos) {
     long slowest = slowestRunNanos.get();
     if (slowest == 0 || nanos < Math.max(MIN_STUCK_NANOS, STUCK_FACTOR * slowest)) {
-      return Result.NONE;
+      return Attempt.NONE;
     }
     String reason =
         "it may be stuck: it was stopped after %s, and no finished run took more than %s"
             .formatted(Seconds.format(nanos, 1), Seconds.format(slowest, 1));
-    return new Result(Tally.ofFailure(run, reason), Optional.empty());
+    return new Attempt(Tally.ofFailure(run, reason), Optional.empty());
   }
 
   /// Adds a result, and returns the new findings that no earlier run has shown.
-  synchronized List<Finding> add(Result result) {
+  synchronized List<Finding> add(Attempt result) {
     List<Finding.Key> seen = tally.findings().stream().map(Finding::key).toList();
     tally = tally.plus(result.tally());
     if (result.experiment().isPresent()) {
@@ -270,7 +270,7 @@ public final class Campaign {
 
   /// Keeps a run if it is one of the first with its result.
   private void remember(Experiment experiment, Tally result) {
-    boolean needsFolder = wantsSample && sample.isEmpty() && result.runs(RunOutcome.VALID) > 0;
+    boolean needsFolder = wantsSample && sample.isEmpty() && result.runs(RunCategory.VALID) > 0;
     if (needsFolder) {
       sample = Optional.of(experiment);
     }

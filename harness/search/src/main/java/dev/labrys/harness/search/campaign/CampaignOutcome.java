@@ -71,7 +71,7 @@ public record CampaignOutcome(Status status, List<String> reasons) {
 
   private static CampaignOutcome validRuns(Tally tally) {
     long runs = tally.runs(count -> !count.isProbe());
-    long valid = tally.runs(RunOutcome.VALID);
+    long valid = tally.runs(RunCategory.VALID);
     if (runs == 0) {
       String reason =
           tally.runs() == 0
@@ -82,9 +82,9 @@ public record CampaignOutcome(Status status, List<String> reasons) {
     if (2 * valid >= runs) {
       return PASS;
     }
-    RunOutcome mostFrequent =
-        Stream.of(RunOutcome.values())
-            .filter(outcome -> outcome != RunOutcome.VALID)
+    RunCategory mostFrequent =
+        Stream.of(RunCategory.values())
+            .filter(outcome -> outcome != RunCategory.VALID)
             .max(Comparator.comparingLong(tally::runs))
             .orElseThrow();
     List<String> reasons = new ArrayList<>();
@@ -94,7 +94,7 @@ public record CampaignOutcome(Status status, List<String> reasons) {
             "at least half of the runs must be valid, not %,d of %,d%s",
             valid,
             runs,
-            mostFrequent == RunOutcome.KNOWN ? "; a run with a known finding is not valid" : ""));
+            mostFrequent == RunCategory.KNOWN ? "; a run with a known finding is not valid" : ""));
     tally.undecided().stream()
         .filter(each -> each.outcome() == mostFrequent)
         .findFirst()
@@ -103,7 +103,7 @@ public record CampaignOutcome(Status status, List<String> reasons) {
   }
 
   private static CampaignOutcome evidence(Tally tally) {
-    if (tally.runs(RunOutcome.VALID) == 0) {
+    if (tally.runs(RunCategory.VALID) == 0) {
       // Everything is missing, and the lack of valid runs is the better explanation.
       return new CampaignOutcome(Status.VACUOUS, List.of());
     }

@@ -54,7 +54,7 @@ public final class Hints implements AutoCloseable {
   ///
   /// @param hints a sentence for each function, the most likely first
   /// @param outlier another run with the same symptom, in which very different code ran
-  public record Result(List<String> hints, Optional<Experiment> outlier) {}
+  public record Suspects(List<String> hints, Optional<Experiment> outlier) {}
 
   /// @param baseline runs of which most are expected to pass
   public Hints(Drivers drivers, Stream<PlannedRun> baseline) {
@@ -71,7 +71,8 @@ public final class Hints implements AutoCloseable {
   ///
   /// @param others further runs with that violation
   /// @throws IOException if there are no hints; the message gives the reason
-  public Result of(Experiment failing, Violation.Id id, List<Experiment> others, Deadline deadline)
+  public Suspects of(
+      Experiment failing, Violation.Id id, List<Experiment> others, Deadline deadline)
       throws IOException {
     Map<Block, Double> recent = recentBlocks(failing, id, deadline);
     if (recent.isEmpty()) {
@@ -101,7 +102,7 @@ public final class Hints implements AutoCloseable {
     if (failing.cluster().settings().has(Fixes.SETTING)) {
       hints.add("These line numbers are those after the patches for known bugs.");
     }
-    return new Result(hints, outlier);
+    return new Suspects(hints, outlier);
   }
 
   private void extendBaseline(Deadline deadline) throws IOException {

@@ -6,7 +6,7 @@ import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.JsonFiles;
 import dev.labrys.harness.engine.store.Replay;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.explain.RunReporter;
+import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.explain.story.SourceLines;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.StoryText;
@@ -68,7 +68,7 @@ public record Reproduction(
         hints.stream().map(hint -> "Hint: " + hint).toList(),
         StandardOpenOption.APPEND);
     JsonFiles.write(folder.hints(), new RunFolder.Hints(story.violation().id(), hints));
-    RunReporter.write(folder, RunResult.of(folder));
+    ReportWriter.write(folder, RunResult.of(folder));
     return new Reproduction(experiment, folder, story.withHints(hints), source);
   }
 

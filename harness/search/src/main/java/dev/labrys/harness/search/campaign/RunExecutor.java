@@ -13,7 +13,7 @@ import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.explain.RunReporter;
+import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.report.Story;
 import dev.labrys.history.record.Guarantee;
 import java.io.IOException;
@@ -169,7 +169,9 @@ public final class RunExecutor {
     try {
       stories.put(
           folder,
-          RunReporter.write(folder, result).stories().stream().map(Story::withoutContext).toList());
+          ReportWriter.write(folder, result).stories().stream()
+              .map(Story::withoutContext)
+              .toList());
     } catch (IOException | RuntimeException e) {
       warnings.add("the report of a run could not be written: " + e);
     }
@@ -193,7 +195,7 @@ public final class RunExecutor {
   /// Returns the stories of a kept run.
   List<Story> stories(RunFolder folder) throws IOException {
     List<Story> known = stories.get(folder);
-    return known == null ? RunReporter.write(folder, RunResult.of(folder)).stories() : known;
+    return known == null ? ReportWriter.write(folder, RunResult.of(folder)).stories() : known;
   }
 
   /// Repeats a run, and returns whether it showed the violation. The first such run is kept.

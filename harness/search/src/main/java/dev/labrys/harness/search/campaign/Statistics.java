@@ -9,7 +9,7 @@ import dev.labrys.checker.run.liveness.Health;
 import dev.labrys.checker.run.liveness.Trend;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.harness.explain.RunReporter;
+import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
@@ -72,7 +72,7 @@ public record Statistics(
             && !result.record().setup().has(Guarantee.VIRTUAL_TIME)
             && !AuditCheck.coversAllReplicas(result.record());
     long recoveryNanos =
-        RunReporter.availability(result.record()).recoveries().stream()
+        ReportWriter.availability(result.record()).recoveries().stream()
             .mapToLong(RunReport.Recovery::nanos)
             .filter(nanos -> nanos != RunReport.NEVER)
             .max()

@@ -44,7 +44,7 @@ public record Tally(
       new Tally(List.of(), Evidence.NONE, List.of(), List.of(), List.of(), Statistics.NONE);
 
   /// The number of runs of one [group][RunId] with one outcome.
-  public record Count(String group, boolean isProbe, RunOutcome outcome, long runs) {
+  public record Count(String group, boolean isProbe, RunCategory outcome, long runs) {
     private static final Comparator<Count> ORDER =
         Comparator.comparing(Count::group)
             .thenComparing(Count::isProbe)
@@ -88,10 +88,10 @@ public record Tally(
       }
     }
     List<Finding> findings = List.copyOf(distinct.values());
-    RunOutcome outcome = RunOutcome.of(result.conclusion().status(), findings);
+    RunCategory outcome = RunCategory.of(result.conclusion().status(), findings);
     // Neither a known violation nor a stalled host may hide an anomaly or an undecided history.
     Optional<CheckResult> obstacle =
-        outcome != RunOutcome.INVALID
+        outcome != RunCategory.INVALID
             ? result.checkResults().stream()
                 .filter(check -> check.isAnomaly() || check.status() == Status.UNKNOWN)
                 .findFirst()
@@ -100,7 +100,7 @@ public record Tally(
     Optional<Undecided> undecided =
         obstacle.map(check ->
             new Undecided(
-                RunOutcome.of(check.status(), List.of()),
+                RunCategory.of(check.status(), List.of()),
                 isExplainedByHost(check, result),
                 check.cause(),
                 check.reason(),
@@ -143,12 +143,12 @@ public record Tally(
 
   static Tally of(
       RunId run,
-      RunOutcome outcome,
+      RunCategory outcome,
       Evidence seen,
       List<Finding> findings,
       Optional<Undecided> undecided,
       Statistics statistics) {
-    Evidence evidence = outcome == RunOutcome.VALID ? seen : seen.withoutObservations();
+    Evidence evidence = outcome == RunCategory.VALID ? seen : seen.withoutObservations();
     return new Tally(
         List.of(new Count(run.group(), run.isProbe(), outcome, 1)),
         run.isProbe() ? Evidence.NONE : evidence,
@@ -163,7 +163,7 @@ public record Tally(
   static Tally ofFailure(RunId run, String reason) {
     Undecided failure =
         new Undecided(
-            RunOutcome.INCONCLUSIVE, false, "run failed", reason, 1, run, Optional.empty());
+            RunCategory.INCONCLUSIVE, false, "run failed", reason, 1, run, Optional.empty());
     return of(
         run, failure.outcome(), Evidence.NONE, List.of(), Optional.of(failure), Statistics.NONE);
   }
@@ -198,11 +198,11 @@ public record Tally(
   /// and lost any entry.
   public Tally accepting(List<KnownFinding> known) {
     List<Finding> accepted = findings.stream().map(finding -> finding.judgedBy(known)).toList();
-    RunOutcome failed = RunOutcome.of(Status.INVALID, accepted);
+    RunCategory failed = RunCategory.of(Status.INVALID, accepted);
     return new Tally(
         counts.stream()
             .map(count ->
-                count.outcome() == RunOutcome.INVALID
+                count.outcome() == RunCategory.INVALID
                     ? new Count(count.group(), count.isProbe(), failed, count.runs())
                     : count)
             .toList(),
@@ -236,7 +236,7 @@ public record Tally(
   }
 
   /// Returns the number of runs with an outcome, without probes.
-  public long runs(RunOutcome outcome) {
+  public long runs(RunCategory outcome) {
     return runs(count -> !count.isProbe() && count.outcome() == outcome);
   }
 
@@ -261,8 +261,8 @@ public record Tally(
   /// Returns the outcomes, as in `7 runs: 5 valid, 2 inconclusive`.
   public String describe() {
     StringJoiner outcomes = new StringJoiner(", ", ": ", "").setEmptyValue("");
-    Stream.of(RunOutcome.values())
-        .map(RunOutcome::label)
+    Stream.of(RunCategory.values())
+        .map(RunCategory::label)
         .distinct()
         .forEach(label -> {
           long runs = runs(count -> count.outcome().label().equals(label));

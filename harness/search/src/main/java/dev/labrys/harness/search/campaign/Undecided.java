@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param reason the full reason of the first of them
 /// @param directory the name of a saved example
 public record Undecided(
-    RunOutcome outcome,
+    RunCategory outcome,
     boolean isExcused,
     String cause,
     String reason,
@@ -25,7 +25,7 @@ public record Undecided(
           .thenComparing(Undecided::firstRun, RunId.ORDER);
 
   /// Identifies a reason.
-  record Key(RunOutcome outcome, boolean isExcused, String cause) {}
+  record Key(RunCategory outcome, boolean isExcused, String cause) {}
 
   Key key() {
     return new Key(outcome, isExcused, cause);
@@ -34,7 +34,7 @@ public record Undecided(
   /// Returns whether a single such run prevents a pass. A history on which the checker gives up may
   /// well be an invalid one.
   public boolean preventsPass() {
-    return outcome == RunOutcome.UNKNOWN || (outcome == RunOutcome.INCONCLUSIVE && !isExcused);
+    return outcome == RunCategory.UNKNOWN || (outcome == RunCategory.INCONCLUSIVE && !isExcused);
   }
 
   public Undecided savedAs(Optional<String> name) {

@@ -105,7 +105,7 @@ public final class Worker implements AutoCloseable {
     if (process != null
         || isDisabled
         || ++offeredRuns < RUNS_BEFORE_START
-        || expected.runs(count -> count.outcome() == RunOutcome.VALID) == 0) {
+        || expected.runs(count -> count.outcome() == RunCategory.VALID) == 0) {
       return;
     }
     try {

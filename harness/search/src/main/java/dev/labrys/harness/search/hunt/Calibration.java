@@ -64,7 +64,7 @@ public final class Calibration {
   /// @param time the approximate time that those seeds take
   /// @param tally the results of the measurement
   /// @param others the findings of the measurement other than the one being tested
-  public record Result(
+  public record Calibrated(
       List<Experiment> plans,
       Optional<String> cause,
       FailureRate rate,
@@ -103,14 +103,14 @@ public final class Calibration {
   ///
   /// @throws InvalidInputException if no candidate shows the violation, or the time is too short
   /// @throws SystemMissingException if the adapter does not work
-  public Result perform(List<Experiment> candidates, Duration time) throws IOException {
+  public Calibrated perform(List<Experiment> candidates, Duration time) throws IOException {
     if (candidates.stream().allMatch(Experiment::isShrunk)) {
       throw new InvalidInputException(
           "this shrunk run lacks its original, without which a test can't pass: keep the original"
               + " run instead");
     }
     requireFailure(candidates, time);
-    Result result = measureBest(candidates, time);
+    Calibrated result = measureBest(candidates, time);
     List<Experiment> further = result.isWeak() ? hunt(candidates.getLast(), time) : List.of();
     return further.isEmpty()
         ? result
@@ -160,7 +160,7 @@ public final class Calibration {
   }
 
   /// Spends up to half of `time` on choosing among `candidates`, and the rest on measuring.
-  private Result measureBest(List<Experiment> candidates, Duration time) throws IOException {
+  private Calibrated measureBest(List<Experiment> candidates, Duration time) throws IOException {
     Deadline end = deadline.within(time);
     Duration half = time.dividedBy(2);
     List<Experiment> plans = choose(candidates, half);
@@ -180,7 +180,7 @@ public final class Calibration {
       seeds = Math.min(maxSeeds, seeds + seeds / 10);
     }
     List<Finding> others = sample.tally().found().stream().filter(each -> !isTarget(each)).toList();
-    return new Result(
+    return new Calibrated(
         plans, cause, rate, seeds, perRun.multipliedBy(seeds), sample.tally(), others);
   }
 

@@ -5,12 +5,12 @@ import dev.labrys.harness.search.campaign.Budget;
 import dev.labrys.harness.search.campaign.Campaign;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Finding;
+import dev.labrys.harness.search.campaign.FindingSaver;
 import dev.labrys.harness.search.campaign.Goal;
 import dev.labrys.harness.search.campaign.Hints;
 import dev.labrys.harness.search.campaign.Monitor;
 import dev.labrys.harness.search.campaign.PlannedRun;
 import dev.labrys.harness.search.campaign.RunExecutor;
-import dev.labrys.harness.search.campaign.SavedRuns;
 import dev.labrys.harness.search.campaign.Tally;
 import java.io.Closeable;
 import java.io.IOException;
@@ -58,7 +58,7 @@ public record Hunt(
   public Tally perform(Stream<PlannedRun> runs, Optional<Experiment> original, Deadline deadline)
       throws IOException {
     Campaign campaign = new Campaign(executor);
-    SavedRuns saved = new SavedRuns(campaign, monitor);
+    FindingSaver saved = new FindingSaver(campaign, monitor);
     Deadline lastStart =
         deadline.or(() ->
             shrinking

@@ -66,7 +66,7 @@ final class Adversarial {
 
   private Adversarial() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     Draw draw = run.draw();
     double start = draw.chance(85) ? run.cluster().profile().warmUp : 0;
     double end = start + draw.any(6, 10, 20);
@@ -83,7 +83,7 @@ final class Adversarial {
     return run.intense(steps, start, end);
   }
 
-  private static Experiment drawDivergence(RunBuilder run) {
+  private static Experiment drawDivergence(ScenarioBuilder run) {
     Fault adversary = ADVERSARY.on(ALL).with(ELECTION_TIMEOUT, run.draw().duration(1));
     Fault mostly = adversary.with(CHANCE, Percentage.of(80));
     List<Fault> faults =
@@ -110,7 +110,7 @@ final class Adversarial {
         20);
   }
 
-  private static Experiment drawPendingWrites(RunBuilder run) {
+  private static Experiment drawPendingWrites(ScenarioBuilder run) {
     Draw draw = run.draw();
     double end = draw.any(7, 10);
     List<Step> steps =
@@ -148,11 +148,11 @@ final class Adversarial {
   }
 
   /// Draws the steps that start some of these tactics; none if the cluster allows none.
-  static List<Step> tactics(RunBuilder run, Tactic.Kind... kinds) {
+  static List<Step> tactics(ScenarioBuilder run, Tactic.Kind... kinds) {
     return faults(run, kinds).stream().map(Steps::begin).toList();
   }
 
-  static List<Fault> faults(RunBuilder run, Tactic.Kind... kinds) {
+  static List<Fault> faults(ScenarioBuilder run, Tactic.Kind... kinds) {
     Draw draw = run.draw();
     return Stream.of(kinds)
         .filter(tactic -> tactic != Tactic.Kind.HANDOVERS || run.cluster().allows(TRANSFER.on(ONE)))

@@ -43,7 +43,7 @@ final class Churn {
 
   private Churn() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     Draw draw = run.draw();
     if (run.cluster().nodes() > 3
         && run.cluster().runsLibrary()
@@ -78,7 +78,7 @@ final class Churn {
 
   /// Draws a run in which one node comes and goes while others miss the changes, until another is
   /// lost for good. Every configuration has at least three voters, and so keeps a majority.
-  private static Experiment drawWithLostNode(RunBuilder run) {
+  private static Experiment drawWithLostNode(ScenarioBuilder run) {
     Draw draw = run.draw();
     double end = 10;
     List<Target> nodes =
@@ -104,7 +104,7 @@ final class Churn {
   /// Draws a run in which one node is demoted or removed for good, often while it is away.
   /// Reverting the change would repair a learner that is stuck, and hide a change that is always
   /// refused.
-  private static Experiment drawWithLastingChange(RunBuilder run, FaultKind kind) {
+  private static Experiment drawWithLastingChange(ScenarioBuilder run, FaultKind kind) {
     Draw draw = run.draw();
     double end = 8;
     Target node = Target.of(List.of(run.steps().shuffledNodes().getFirst()));

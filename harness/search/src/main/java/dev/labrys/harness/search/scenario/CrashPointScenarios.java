@@ -61,7 +61,7 @@ final class CrashPointScenarios {
 
   private CrashPointScenarios() {}
 
-  private static Experiment firstStart(RunBuilder run) {
+  private static Experiment firstStart(ScenarioBuilder run) {
     double end = run.cluster().nodes() == 1 ? 1 : 2;
     List<Step> crashes =
         run.cluster().plan().nodeNames().stream()
@@ -73,7 +73,7 @@ final class CrashPointScenarios {
     return withFailover(run, List.of(batch(crashes)), end);
   }
 
-  private static Experiment maintenance(RunBuilder run) {
+  private static Experiment maintenance(ScenarioBuilder run) {
     Draw draw = run.draw();
     if (run.cluster().nodes() > 2 && run.cluster().allows(REMOVE.on(ONE)) && draw.chance(25)) {
       return membership(run);
@@ -99,7 +99,7 @@ final class CrashPointScenarios {
     return withFailover(run, steps, start + rounds * length);
   }
 
-  private static Experiment membership(RunBuilder run) {
+  private static Experiment membership(ScenarioBuilder run) {
     Draw draw = run.draw();
     List<NodeId> nodes = run.steps().shuffledNodes();
     Target leaving = Target.of(nodes.subList(0, 1));
@@ -118,7 +118,7 @@ final class CrashPointScenarios {
   }
 
   /// Ends with a failover, so that the cluster depends on the nodes that have recovered.
-  private static Experiment withFailover(RunBuilder run, List<Step> steps, double end) {
+  private static Experiment withFailover(ScenarioBuilder run, List<Step> steps, double end) {
     List<Step> all = new ArrayList<>(steps);
     // The search for a leader would wait until a stalled disk has completed its sync.
     Target target = run.cluster().nodes() == 1 ? ALL : LEADER;
@@ -133,7 +133,7 @@ final class CrashPointScenarios {
     return run.healed(all, end + 2);
   }
 
-  private static List<Step> activities(RunBuilder run) {
+  private static List<Step> activities(ScenarioBuilder run) {
     Draw draw = run.draw();
     DrawnCluster cluster = run.cluster();
     List<Step> snapshot =
@@ -160,7 +160,7 @@ final class CrashPointScenarios {
     return activities;
   }
 
-  private static Fault crash(RunBuilder run, Target target, int points) {
+  private static Fault crash(ScenarioBuilder run, Target target, int points) {
     Fault kill =
         CRASH_POINT.on(target).with(FaultOption.NUMBER, 1 + run.draw().random().nextInt(points));
     return run.draw()

@@ -41,7 +41,7 @@ final class DamagedFile {
 
   private DamagedFile() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     Draw draw = run.draw();
     DrawnCluster cluster = run.cluster();
     // Any two nodes may be most of one group.

@@ -17,7 +17,7 @@ final class Failover {
 
   private Failover() {}
 
-  static List<Step> steps(RunBuilder run, RunBuilder.Phase phase) {
+  static List<Step> steps(ScenarioBuilder run, ScenarioBuilder.Phase phase) {
     List<Step> steps = new ArrayList<>();
     run.steps().occasionalSlowNetwork(phase.length()).ifPresent(steps::add);
     steps.add(run.steps().failover().until(phase.endNanos(), run.draw().shortRange(0.1, 1.5)));

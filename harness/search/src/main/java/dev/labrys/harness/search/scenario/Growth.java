@@ -33,7 +33,7 @@ final class Growth {
 
   private Growth() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     Draw draw = run.draw();
     double end = 12;
     List<NodeId> nodes = run.cluster().plan().nodeNames();

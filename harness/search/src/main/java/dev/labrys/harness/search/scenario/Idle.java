@@ -45,7 +45,7 @@ final class Idle {
 
   private Idle() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     Draw draw = run.draw();
     double start = draw.between(1.7, HEALED - Steps.MAX_FAILOVER);
     double end = HEALED + 1.3 * run.timing().recoveryNanos() / draw.nanos(1);
@@ -85,7 +85,7 @@ final class Idle {
 
   /// Draws an adversary, or a fault and a failover as the last requests arrive, or a quick restart
   /// after them.
-  private static List<Step> faults(RunBuilder run, double start) {
+  private static List<Step> faults(ScenarioBuilder run, double start) {
     Draw draw = run.draw();
     if (run.cluster().runsLibrary() && run.cluster().nodes() > 2 && draw.chance(40)) {
       List<Fault> tactics = Adversarial.faults(run, Tactic.Kind.values());

@@ -54,7 +54,7 @@ final class Interruption {
 
   private Interruption() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     Draw draw = run.draw();
     double start = run.cluster().profile().warmUp;
     double end = start + 6;
@@ -94,7 +94,7 @@ final class Interruption {
 
   /// Draws a burst or, more often, withholds what the stage needs next: the messages of a
   /// candidate, or a write until the leader has changed.
-  private static Step interrupt(RunBuilder run, Situation stage) {
+  private static Step interrupt(ScenarioBuilder run, Situation stage) {
     Draw draw = run.draw();
     boolean hasCandidate = stage == CHALLENGED_LEADER || stage == HANDOVER;
     Fault fault = hasCandidate ? ISOLATE.on(PEER) : DISK_STALL.on(ACTOR);

@@ -35,7 +35,7 @@ final class LostQuorum {
 
   private LostQuorum() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     Draw draw = run.draw();
 
     double outage = draw.between(1, 2);

@@ -31,7 +31,7 @@ final class Maintenance {
 
   private Maintenance() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     Draw draw = run.draw();
     long until = draw.nanos(run.end());
     List<Runbook.Declaration> families = new ArrayList<>(run.cluster().commands());

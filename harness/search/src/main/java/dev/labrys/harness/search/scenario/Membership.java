@@ -30,7 +30,7 @@ final class Membership {
 
   private Membership() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     Draw draw = run.draw();
     long until = draw.nanos(run.end());
     List<Step> steps = new ArrayList<>();

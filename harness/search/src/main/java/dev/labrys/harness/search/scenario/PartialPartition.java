@@ -16,12 +16,12 @@ final class PartialPartition {
               Need.SPARE_NODE,
               Need.tolerance(Tolerance.PARTIAL_PARTITIONS),
               Need.anyFault(Steps.DEPOSING),
-              Need.anyFault(RunBuilder.PARTIAL_PARTITIONS)),
+              Need.anyFault(ScenarioBuilder.PARTIAL_PARTITIONS)),
           run -> run.partitioned(run.phases(phase -> steps(run, phase)), run.end()));
 
   private PartialPartition() {}
 
-  private static List<Step> steps(RunBuilder run, RunBuilder.Phase phase) {
+  private static List<Step> steps(ScenarioBuilder run, ScenarioBuilder.Phase phase) {
     return List.of(run.steps().failover().until(phase.endNanos(), run.draw().range(1, 5)));
   }
 }

@@ -17,7 +17,7 @@ public record Scenario(
     String description,
     Weight weight,
     List<Need> needs,
-    Function<RunBuilder, Experiment> draw) {
+    Function<ScenarioBuilder, Experiment> draw) {
 
   /// How often a scenario is drawn with each [Profile], relative to the others. Simulated servers
   /// draw a blend.

@@ -17,7 +17,7 @@ public final class Scenarios {
           List.of(
               Need.SPARE_NODE,
               cluster -> Need.anyFault(cluster.plan().minorityLosses()).unmetBy(cluster)),
-          RunBuilder::availability);
+          ScenarioBuilder::availability);
 
   /// All scenarios, in the order of a real hunt's first runs. The five after the upgrades have
   /// exposed the most bugs in other testers.

@@ -39,7 +39,7 @@ final class SoleWitness {
 
   private SoleWitness() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     Draw draw = run.draw();
     List<NodeId> nodes = run.steps().shuffledNodes();
     int middle = nodes.size() / 2;
@@ -62,7 +62,7 @@ final class SoleWitness {
   }
 
   /// Draws steps in which the witness has only just caught up, from a new leader that then fails.
-  private static List<Step> rotation(RunBuilder run) {
+  private static List<Step> rotation(ScenarioBuilder run) {
     Draw draw = run.draw();
     Step failure =
         batch(
@@ -79,7 +79,7 @@ final class SoleWitness {
                 successor.when(Condition.of(Situation.NEW_LEADER)))));
   }
 
-  private static Fault absence(RunBuilder run, List<NodeId> nodes) {
+  private static Fault absence(ScenarioBuilder run, List<NodeId> nodes) {
     List<Fault> faults =
         Stream.of(PAUSE, ISOLATE, KILL).map(kind -> kind.on(Target.of(nodes))).toList();
     return run.draw().anyOf(run.cluster().possible(faults));

@@ -28,7 +28,7 @@ final class StaggeredReturn {
 
   private StaggeredReturn() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     Draw draw = run.draw();
     double start = run.cluster().profile().warmUp;
     FaultKind kind = draw.any(KILL, KILL, ISOLATE);

@@ -23,7 +23,7 @@ final class SteadyState {
 
   private SteadyState() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     double start = run.cluster().profile().warmUp;
     Experiment experiment =
         run.build(

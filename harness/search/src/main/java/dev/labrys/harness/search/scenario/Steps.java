@@ -202,9 +202,9 @@ record Steps(Draw draw, DrawnCluster cluster) {
           inject(DISK_STALL.on(ONE), draw.range(0.3, 1.5))
               .until(draw.nanos(length), draw.range(0.05, 0.5)));
     }
-    Optional<Step> slow = slowNetwork(length);
-    if (slow.isPresent() && draw.chance(25)) {
-      steps.add(slow.get());
+    Optional<Step> latency = slowNetwork(length);
+    if (latency.isPresent() && draw.chance(25)) {
+      steps.add(latency.get());
     }
     if (cluster.runsLibrary() && draw.chance(35) && cluster.allows(SNAPSHOT.on(ALL))) {
       steps.add(

@@ -32,7 +32,7 @@ final class Storm {
 
   private Storm() {}
 
-  private static Experiment draw(RunBuilder run) {
+  private static Experiment draw(ScenarioBuilder run) {
     Draw draw = run.draw();
     double end = run.cluster().profile().simulatesServers() ? draw.any(5, 10) : draw.any(10, 20);
     List<Step> steps = new ArrayList<>();

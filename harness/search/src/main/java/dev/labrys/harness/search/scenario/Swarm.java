@@ -291,7 +291,7 @@ public final class Swarm {
     ExperimentBuilder run =
         scenario
             .draw()
-            .apply(new RunBuilder("hunt-" + scenario.name(), seed, draw, drawn, timing))
+            .apply(new ScenarioBuilder("hunt-" + scenario.name(), seed, draw, drawn, timing))
             .toBuilder()
             .with(testSettings)
             .huntContext(new HuntContext(drawnKeys, nodes.isPresent(), choices.known()));

@@ -43,7 +43,7 @@ final class Upgrade {
 
   private Upgrade() {}
 
-  private static Experiment rolling(RunBuilder run) {
+  private static Experiment rolling(ScenarioBuilder run) {
     Release target = run.cluster().plan().targetRelease().orElseThrow();
     boolean mayReturn =
         target == Release.OLDER || run.cluster().tolerances().contains(Tolerance.DOWNGRADES);
@@ -58,13 +58,13 @@ final class Upgrade {
     return duringFaults(run, changes);
   }
 
-  private static Experiment mixed(RunBuilder run) {
+  private static Experiment mixed(ScenarioBuilder run) {
     Release target = run.cluster().plan().targetRelease().orElseThrow();
     return duringFaults(run, List.of(change(run, target, run.draw().any(ONE, MAJORITY), 0)));
   }
 
   /// Draws a step that begins shortly after the given fraction of the run.
-  private static Step change(RunBuilder run, Release release, Target nodes, double fraction) {
+  private static Step change(ScenarioBuilder run, Release release, Target nodes, double fraction) {
     return Steps.begin(FaultKind.changingTo(release).on(nodes))
         .at(run.draw().nanos(run.end() * run.draw().between(fraction, fraction + 0.1)));
   }
@@ -72,7 +72,7 @@ final class Upgrade {
   /// Returns a run that performs the version changes during mixed faults. The changes do not wait
   /// for each other, so that slow restarts cannot push one past the end of the plan. The nemesis
   /// queues them.
-  private static Experiment duringFaults(RunBuilder run, List<Step> changes) {
+  private static Experiment duringFaults(ScenarioBuilder run, List<Step> changes) {
     List<Step> steps = new ArrayList<>(changes);
     steps.add(Step.of(new Plan.Task.Sequence(run.phases(phase -> Mixed.steps(run, phase)))));
     return run.healed(List.of(Steps.batch(steps)), run.end());

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.RunCheck;
+import dev.labrys.checker.run.Judgment;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Deployment;
@@ -113,7 +113,7 @@ final class CampaignTest {
 
     assertThat(result.found()).isEmpty();
     assertThat(CampaignOutcome.of(Goal.CORRECT, result)).isEqualTo(CampaignOutcome.PASS);
-    assertThat(result.runs(RunOutcome.VALID)).isGreaterThan(result.runs() * 9 / 10);
+    assertThat(result.runs(RunCategory.VALID)).isGreaterThan(result.runs() * 9 / 10);
   }
 
   @Test
@@ -180,7 +180,7 @@ final class CampaignTest {
 
   private static RunResult withResults(RunResult run, List<CheckResult> results) {
     return new RunResult(
-        run.record(), new RunCheck(results, List.of(), run.check().invariants(), List.of()));
+        run.record(), new Judgment(results, List.of(), run.check().invariants(), List.of()));
   }
 
   @Test
@@ -205,7 +205,7 @@ final class CampaignTest {
 
     assertThat(result.undecided().stream().mapToLong(Undecided::runs).sum())
         .isPositive()
-        .isEqualTo(result.runs() - result.runs(RunOutcome.VALID));
+        .isEqualTo(result.runs() - result.runs(RunCategory.VALID));
   }
 
   @ParameterizedTest

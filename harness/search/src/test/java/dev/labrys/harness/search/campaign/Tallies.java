@@ -51,7 +51,7 @@ public final class Tallies {
                 Circumstances.UNKNOWN,
                 Optional.empty()));
       }
-      RunOutcome outcome = RunOutcome.of(status, findings);
+      RunCategory outcome = RunCategory.of(status, findings);
       Optional<Undecided> undecided =
           Optional.of(
                   new Undecided(

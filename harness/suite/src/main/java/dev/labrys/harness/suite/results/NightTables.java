@@ -14,7 +14,7 @@ import dev.labrys.harness.report.Summary.Sparkline;
 import dev.labrys.harness.report.Summary.Table;
 import dev.labrys.harness.report.Summary.Text;
 import dev.labrys.harness.search.campaign.Finding;
-import dev.labrys.harness.search.campaign.RunOutcome;
+import dev.labrys.harness.search.campaign.RunCategory;
 import dev.labrys.harness.search.campaign.Statistics;
 import dev.labrys.harness.search.campaign.Tally;
 import java.util.ArrayList;
@@ -144,7 +144,7 @@ record NightTables(Nights.Stored tonight, Nights earlier) {
         switch (part.verdict().status()) {
           case VALID -> part.sample().stream();
           case INVALID ->
-              part.tally().runs(RunOutcome.VALID) == 0
+              part.tally().runs(RunCategory.VALID) == 0
                   ? Stream.concat(part.sample().stream(), failed)
                   : failed;
           case VACUOUS, UNKNOWN, INCONCLUSIVE ->
@@ -189,7 +189,7 @@ record NightTables(Nights.Stored tonight, Nights earlier) {
   }
 
   private Cell trend(Part part, Metric metric) {
-    if (part.tally().runs(RunOutcome.VALID) > 0
+    if (part.tally().runs(RunCategory.VALID) > 0
         && part.tally().statistics().performance().runs() == 0) {
       return new Text("", "the host was overloaded");
     }

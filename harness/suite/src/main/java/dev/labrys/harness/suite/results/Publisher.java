@@ -20,7 +20,7 @@ public final class Publisher implements Monitor {
   private final ResultsFolder folder;
   private final Monitor next;
   private final Origin origin;
-  private volatile Optional<RunIndex> index = Optional.empty();
+  private volatile Optional<TestIndex> index = Optional.empty();
 
   public Publisher(ResultsFolder folder, Origin origin, Monitor next) {
     this.folder = folder;
@@ -36,7 +36,7 @@ public final class Publisher implements Monitor {
           case SUITE -> Listing.Kind.NIGHT;
           case TEST -> Listing.Kind.TEST;
         };
-    RunIndex row = new RunIndex(folder.out(), folder.path(), kind, origin.title());
+    TestIndex row = new TestIndex(folder.out(), folder.path(), kind, origin.title());
     index = Optional.of(row);
     return row::close;
   }

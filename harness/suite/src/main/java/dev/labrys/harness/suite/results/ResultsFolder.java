@@ -69,7 +69,7 @@ public record ResultsFolder(Path path, Origin.Kind kind) {
     Summary summary = new Summarizer(results, earlier, this, UnaryOperator.identity()).summary();
     AtomicFile.write(
         page(),
-        new SummaryPage(summary, path, out().resolve(RunIndex.PAGE), attachments, isRunning)
+        new SummaryPage(summary, path, out().resolve(TestIndex.PAGE), attachments, isRunning)
             ::write);
     SummaryText text = new SummaryText(summary);
     write("summary.md", text.markdown());
@@ -94,7 +94,7 @@ public record ResultsFolder(Path path, Origin.Kind kind) {
     return new JUnitReport.Case(
         part.label().system(),
         part.label().toString(),
-        JUnitReport.Result.of(verdict.status()),
+        JUnitReport.Ending.of(verdict.status()),
         part.outcome(),
         details);
   }

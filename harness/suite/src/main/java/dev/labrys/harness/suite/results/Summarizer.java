@@ -18,7 +18,7 @@ import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.Goal;
-import dev.labrys.harness.search.campaign.RunOutcome;
+import dev.labrys.harness.search.campaign.RunCategory;
 import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.campaign.Undecided;
 import dev.labrys.harness.systemfile.Systems;
@@ -132,7 +132,7 @@ public record Summarizer(
     }
     if (verdict.passes() && results.origin().kind() != Origin.Kind.TEST) {
       results.tests().stream()
-          .mapToLong(part -> part.tally().runs(RunOutcome.VALID))
+          .mapToLong(part -> part.tally().runs(RunCategory.VALID))
           .min()
           .ifPresent(valid -> notes.add(limits(valid)));
       notes.add(
@@ -380,8 +380,8 @@ public record Summarizer(
     return details;
   }
 
-  private List<Summary.Step> steps(Finding finding, Scope scope, List<Path> directories) {
-    List<Summary.Step> steps = new ArrayList<>();
+  private List<Summary.Suggestion> steps(Finding finding, Scope scope, List<Path> directories) {
+    List<Summary.Suggestion> steps = new ArrayList<>();
     Origin.Kind kind = results.origin().kind();
     if (!directories.isEmpty()) {
       List<String> options = finding.saved().orElseThrow().options();
@@ -390,7 +390,7 @@ public record Summarizer(
           kind == Origin.Kind.TEST ? directories.getLast() : display.apply(directories.getLast());
       String replay = Replay.command("replay", run, options);
       boolean isRepeatable = scope.deployment().has(Guarantee.REPEATABLE);
-      steps.add(new Summary.Step("replay", replay));
+      steps.add(new Summary.Suggestion("replay", replay));
       if (kind != Origin.Kind.TEST && finding.labels().cause().isEmpty()) {
         if (isRepeatable
             && finding.saved().orElseThrow().story().steps().stream()
@@ -399,28 +399,29 @@ public record Summarizer(
                 .circumstances()
                 .settings()
                 .containsKey(SimulatedSystem.FILE_SYSTEM_SETTING)) {
-          steps.add(new Summary.Step("debug", replay + " --debug"));
+          steps.add(new Summary.Suggestion("debug", replay + " --debug"));
         }
-        steps.add(new Summary.Step("shrink", Replay.command("shrink", run, options)));
+        steps.add(new Summary.Suggestion("shrink", Replay.command("shrink", run, options)));
       }
       if (kind != Origin.Kind.TEST && isRepeatable) {
-        steps.add(new Summary.Step("keep", Replay.command("keep", run, options)));
+        steps.add(new Summary.Suggestion("keep", Replay.command("keep", run, options)));
       }
     }
     if (finding.isNew() && kind == Origin.Kind.HUNT) {
       if (finding.labels().cause().isPresent()) {
-        steps.add(new Summary.Step("read about", finding.labels().reports().getFirst()));
+        steps.add(new Summary.Suggestion("read about", finding.labels().reports().getFirst()));
       }
       if (finding.labels().reports().stream().anyMatch(Summarizer::hasFix)) {
-        steps.add(new Summary.Step("patch", "--set fixes=all"));
+        steps.add(new Summary.Suggestion("patch", "--set fixes=all"));
       }
-      steps.add(new Summary.Step("ignore", "--ignore " + ShellWords.quote(entryFor(finding))));
+      steps.add(
+          new Summary.Suggestion("ignore", "--ignore " + ShellWords.quote(entryFor(finding))));
     }
     if (finding.isNew() && kind == Origin.Kind.SUITE) {
       String file =
           ShellWords.quote(display.apply(Path.of(results.night().orElseThrow().file())).toString());
       steps.add(
-          new Summary.Step(
+          new Summary.Suggestion(
               "accept",
               "%s suite accept %s %s --issue URL --until DATE"
                   .formatted(Replay.launcher(), ShellWords.quote(finding.id()), file)));

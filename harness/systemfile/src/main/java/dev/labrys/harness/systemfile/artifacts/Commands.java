@@ -2,8 +2,8 @@ package dev.labrys.harness.systemfile.artifacts;
 
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessGuard;
-import dev.labrys.cluster.host.RunTag;
 import dev.labrys.cluster.watch.LogTail;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,7 +34,7 @@ public final class Commands {
     ProcessBuilder builder =
         ProcessGuard.builder(command).directory(folder.toFile()).redirectErrorStream(true);
     // A daemon that leaves the group, such as Gradle's, also serves the user's other builds.
-    builder.environment().remove(RunTag.VARIABLE);
+    builder.environment().remove(OwnerTag.VARIABLE);
     builder.environment().putAll(variables);
     ExternalCommand external =
         new ExternalCommand(builder)

@@ -12,10 +12,10 @@ import dev.labrys.harness.search.campaign.Budget;
 import dev.labrys.harness.search.campaign.Campaign;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Finding;
+import dev.labrys.harness.search.campaign.FindingSaver;
 import dev.labrys.harness.search.campaign.Monitor;
 import dev.labrys.harness.search.campaign.PlannedRun;
 import dev.labrys.harness.search.campaign.RunExecutor;
-import dev.labrys.harness.search.campaign.SavedRuns;
 import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.scenario.Swarm;
 import dev.labrys.harness.suite.results.Part;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /// The campaign of one [Cell] in one night. It proceeds in turns: a single run, or a hunt of the
 /// same length. Turns may be concurrent, because they take their runs from the same streams.
-final class CellRun {
+final class CellCampaign {
   /// Shrinking a finding, and rerunning it, each take about as long as this many turns.
   private static final int TURNS_PER_FINDING = 3;
 
@@ -48,7 +48,7 @@ final class CellRun {
   private final RunExecutor executor;
   private final Monitor monitor;
   private final Campaign campaign;
-  private final SavedRuns saved;
+  private final FindingSaver saved;
   private final Seed seed;
   private final Part initial;
   private final List<Iterator<PlannedRun>> streams = new ArrayList<>();
@@ -57,7 +57,7 @@ final class CellRun {
   /// Prepares the campaign, and checks that this machine supports it.
   ///
   /// @param before the results before the night was interrupted
-  CellRun(
+  CellCampaign(
       Suite suite,
       Cell cell,
       Seed night,
@@ -94,7 +94,7 @@ final class CellRun {
     if (!cell.goal().expectsViolation()) {
       campaign.keepSample();
     }
-    this.saved = new SavedRuns(campaign, monitor);
+    this.saved = new FindingSaver(campaign, monitor);
     this.initial =
         new Part(suite.cells().indexOf(cell) + 1, cell.label(), cell.goal(), scope, tally);
   }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /// Saves and shrinks the runs that show the results of a campaign. A result stands even if that
 /// fails, so errors are only logged. This class is thread-safe.
-public final class SavedRuns {
+public final class FindingSaver {
   private static final int INEXACT_REPEATS = 10;
 
   private final Campaign campaign;
@@ -38,7 +38,7 @@ public final class SavedRuns {
     void perform() throws IOException;
   }
 
-  public SavedRuns(Campaign campaign, Monitor monitor) {
+  public FindingSaver(Campaign campaign, Monitor monitor) {
     this.campaign = campaign;
     this.executor = campaign.executor();
     this.monitor = monitor;
@@ -119,7 +119,7 @@ public final class SavedRuns {
         "no hints",
         () -> {
           Reproduction run = runs.getLast();
-          Hints.Result result =
+          Hints.Suspects result =
               hints.of(
                   run.experiment(), finding.violation().id(), campaign.examples(finding), deadline);
           List<String> notes = new ArrayList<>(result.hints());
@@ -171,7 +171,7 @@ public final class SavedRuns {
       if (example.isEmpty()) {
         continue;
       }
-      if (runs.outcome() == RunOutcome.VACUOUS && isDecided) {
+      if (runs.outcome() == RunCategory.VACUOUS && isDecided) {
         attempt("not deleted", () -> executor.discard(example.get()));
       } else {
         attempt("not saved", () -> campaign.attach(runs, executor.folder(example.get())));

@@ -24,13 +24,13 @@ import java.util.function.Predicate;
 ///
 /// @param proxyServer the server, which is closed after the links
 /// @param remark says which kind of proxy was chosen, if Labrys had a choice
-public record RunLinks(Links links, Closeable proxyServer, Optional<String> remark)
+public record OpenLinks(Links links, Closeable proxyServer, Optional<String> remark)
     implements Closeable {
   /// Why Shopify's Toxiproxy could not be started. Later runs of this process don't wait for it
   /// again.
   private static volatile Optional<String> toxiproxyProblem = Optional.empty();
 
-  RunLinks(Links links, Closeable proxyServer) {
+  OpenLinks(Links links, Closeable proxyServer) {
     this(links, proxyServer, Optional.empty());
   }
 
@@ -38,20 +38,20 @@ public record RunLinks(Links links, Closeable proxyServer, Optional<String> rema
   ///
   /// @param framing the framing of the nodes' messages; empty if it is unknown
   /// @throws IOException if this kind of link is not available on this machine
-  public static RunLinks open(LinkPlan plan, Optional<String> framing, Seed seed)
+  public static OpenLinks open(LinkPlan plan, Optional<String> framing, Seed seed)
       throws IOException {
     return switch (plan) {
       case LinkPlan.Automatic _, LinkPlan.Embedded _ -> embedded(framing, seed, _ -> true);
       case LinkPlan.Contained(String image) -> contained(image);
-      case LinkPlan.Kernel _ -> new RunLinks(KernelLinks.begin(), () -> {});
-      case LinkPlan.Server(Address api) -> new RunLinks(ToxiproxyLinks.shared(api), () -> {});
+      case LinkPlan.Kernel _ -> new OpenLinks(KernelLinks.begin(), () -> {});
+      case LinkPlan.Server(Address api) -> new OpenLinks(ToxiproxyLinks.shared(api), () -> {});
     };
   }
 
   /// Opens the links of nodes in containers. By default, they pass through Shopify's Toxiproxy.
   ///
   /// @param needs what the faults of the run need
-  static RunLinks forContainers(ClusterPlan plan, Seed seed, Set<Capability> needs)
+  static OpenLinks forContainers(ClusterPlan plan, Seed seed, Set<Capability> needs)
       throws IOException {
     Optional<String> framing = plan.tested().framing();
     if (!(plan.links() instanceof LinkPlan.Automatic)) {
@@ -72,7 +72,7 @@ public record RunLinks(Links links, Closeable proxyServer, Optional<String> rema
         toxiproxyProblem = obstacle;
       }
     }
-    return new RunLinks(
+    return new OpenLinks(
         new EmbeddedProxies(framing, seed, _ -> true),
         () -> {},
         Optional.of(
@@ -93,7 +93,7 @@ public record RunLinks(Links links, Closeable proxyServer, Optional<String> rema
     }
     // A container cannot be probed before it starts, so assume that it runs Shopify's server.
     boolean isContained = plan.links() instanceof LinkPlan.Contained;
-    try (RunLinks opened =
+    try (OpenLinks opened =
         open(
             isContained ? new LinkPlan.Embedded() : plan.links(),
             plan.tested().framing(),
@@ -109,14 +109,15 @@ public record RunLinks(Links links, Closeable proxyServer, Optional<String> rema
 
   /// @param isAccepted whether another machine may connect to the proxies, if they listen beyond
   ///   this one
-  static RunLinks embedded(Optional<String> framing, Seed seed, Predicate<InetAddress> isAccepted) {
-    return new RunLinks(new EmbeddedProxies(framing, seed, isAccepted), () -> {});
+  static OpenLinks embedded(
+      Optional<String> framing, Seed seed, Predicate<InetAddress> isAccepted) {
+    return new OpenLinks(new EmbeddedProxies(framing, seed, isAccepted), () -> {});
   }
 
-  private static RunLinks contained(String image) throws IOException {
+  private static OpenLinks contained(String image) throws IOException {
     ToxiproxyContainer server = ToxiproxyContainer.start(Engine.find(), image);
     try {
-      return new RunLinks(
+      return new OpenLinks(
           ToxiproxyLinks.shared(server.api()),
           server,
           Optional.of("the links passed through Shopify's Toxiproxy"));
@@ -127,8 +128,8 @@ public record RunLinks(Links links, Closeable proxyServer, Optional<String> rema
   }
 
   /// Returns these links, which also close `last` after their server.
-  RunLinks closing(Closeable last) {
-    return new RunLinks(
+  OpenLinks closing(Closeable last) {
+    return new OpenLinks(
         links,
         () -> {
           try (last) {

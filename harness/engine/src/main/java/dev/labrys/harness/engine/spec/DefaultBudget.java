@@ -9,18 +9,18 @@ import java.time.Duration;
 /// @param cleanupTime the maximum time to reserve for stopping the last runs
 /// @param fixSeeds the number of new seeds with which a fix is tested
 
-public record RunBudget(Duration huntTime, Duration cleanupTime, int fixSeeds) {
+public record DefaultBudget(Duration huntTime, Duration cleanupTime, int fixSeeds) {
   public static final int SIMULATED_MINUTES = 1;
   public static final int REAL_MINUTES = 5;
   public static final int SIMULATED_SEEDS = 50;
   public static final int REAL_SEEDS = 3;
 
-  public static RunBudget of(Deployment deployment) {
+  public static DefaultBudget of(Deployment deployment) {
     return switch (deployment) {
       case SIMULATION ->
-          new RunBudget(Duration.ofMinutes(SIMULATED_MINUTES), Duration.ZERO, SIMULATED_SEEDS);
+          new DefaultBudget(Duration.ofMinutes(SIMULATED_MINUTES), Duration.ZERO, SIMULATED_SEEDS);
       case PROCESSES, CONTAINERS, RUNNING ->
-          new RunBudget(Duration.ofMinutes(REAL_MINUTES), Duration.ofSeconds(10), REAL_SEEDS);
+          new DefaultBudget(Duration.ofMinutes(REAL_MINUTES), Duration.ofSeconds(10), REAL_SEEDS);
     };
   }
 }

@@ -5,12 +5,12 @@ import dev.labrys.history.Operation;
 /// The time axis of a run's page, from 0 to the last event shown.
 ///
 /// @param endNanos the end of the axis, at least 1
-record RunClock(long endNanos) {
+record TimeAxis(long endNanos) {
   /// Limits the axis to this multiple of the run's duration, so that one bad timestamp cannot
   /// shrink the run to a dot.
   private static final int MAX_SCALE = 2;
 
-  static RunClock of(RunReport report) {
+  static TimeAxis of(RunReport report) {
     long end = Math.max(1, report.run().durationNanos());
     for (Operation operation : report.history().operations()) {
       end = Math.max(end, operation.callTime());
@@ -28,7 +28,7 @@ record RunClock(long endNanos) {
         end = extend(end, state.interval().toNanos(), bound);
       }
     }
-    return new RunClock(end);
+    return new TimeAxis(end);
   }
 
   private static long extend(long end, long time, long bound) {

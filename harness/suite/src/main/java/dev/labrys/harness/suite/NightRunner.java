@@ -38,7 +38,7 @@ import java.util.concurrent.TimeUnit;
 /// One night of a suite: a campaign for each combination. It reruns the findings of earlier nights,
 /// and then lets the campaigns take [Turns]. The results are saved as they arrive, so a night that
 /// is killed leaves a report, and can be resumed.
-public final class SuiteRun {
+public final class NightRunner {
   /// Results that change no verdict and add no finding are saved at most this often.
   private static final long SAVE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -51,7 +51,7 @@ public final class SuiteRun {
   private final ResultsFolder folder;
   private final Night night;
   private final Nights earlier;
-  private final List<CellRun> runs = new ArrayList<>();
+  private final List<CellCampaign> runs = new ArrayList<>();
 
   /// A finding is saved only once, however many combinations show it.
   private final Set<Finding.Key> savedFindings = ConcurrentHashMap.newKeySet();
@@ -80,7 +80,7 @@ public final class SuiteRun {
   /// @throws InvalidInputException if the configuration of a system is invalid
   /// @throws UnsupportedOperationException if a fault is not supported
   /// @throws dev.labrys.cluster.SystemMissingException if a system is not installed
-  public SuiteRun(Suite suite, Options options, Seed seed, Drivers drivers, Monitor monitor)
+  public NightRunner(Suite suite, Options options, Seed seed, Drivers drivers, Monitor monitor)
       throws IOException {
     this.origin = suite.origin();
     this.options = options;
@@ -112,7 +112,7 @@ public final class SuiteRun {
             new RunExecutor(folder.runs(), drivers, cell.cluster().withFirstAlternatives(), 1)
                 .endingAtViolation(cell.goal().expectsViolation());
         runs.add(
-            new CellRun(
+            new CellCampaign(
                 suite,
                 cell,
                 seed,
@@ -164,7 +164,7 @@ public final class SuiteRun {
         night.plus(System.nanoTime() - startNanos),
         options.shard(),
         isFinished,
-        runs.stream().map(CellRun::part).toList());
+        runs.stream().map(CellCampaign::part).toList());
   }
 
   /// Performs the night, and returns its results.
@@ -190,13 +190,13 @@ public final class SuiteRun {
       folder.write(results(), earlier, Map.of(), true);
       lastSaveNanos = System.nanoTime();
       Deadline reruns = deadline.within(deadline.remaining().dividedBy(RERUN_SHARE));
-      for (CellRun run : runs) {
+      for (CellCampaign run : runs) {
         for (OpenFinding finding : OpenFinding.in(run.cell(), earlier, monitor)) {
           run.rerun(finding, reruns, found -> save(run, found, deadline));
         }
       }
       takeTurns(new Turns(runs, earlier, options.budget().isPresent()), deadline);
-      runs.forEach(CellRun::finish);
+      runs.forEach(CellCampaign::finish);
       return results(!deadline.isInterrupted());
     }
   }
@@ -247,7 +247,7 @@ public final class SuiteRun {
   }
 
   private void take(Turns.Turn turn, Deadline deadline) throws IOException {
-    CellRun run = turn.run();
+    CellCampaign run = turn.run();
     String before = run.part().outcome();
     List<Finding> found = new ArrayList<>();
     run.perform(
@@ -268,7 +268,7 @@ public final class SuiteRun {
     }
   }
 
-  private void save(CellRun run, Finding finding, Deadline deadline) {
+  private void save(CellCampaign run, Finding finding, Deadline deadline) {
     save();
     boolean isWanted =
         switch (run.cell().goal().kind()) {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// Traces the steps of a simulated run, and its faults.
-record RunTrace(Consumer<Trace.Line> lines) {
+record StepTracer(Consumer<Trace.Line> lines) {
   void attachTo(Simulation simulation) {
     simulation.observe(new Trace(lines));
     if (simulation.features().contains(Feature.PROCESS)) {

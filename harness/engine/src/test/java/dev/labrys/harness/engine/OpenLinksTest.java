@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /// Isolated, because other tests in this process open ports.
 @Isolated
-final class RunLinksTest {
+final class OpenLinksTest {
 
   /// Otherwise, any local user could make a runner with root privileges listen on and connect to
   /// arbitrary addresses.
@@ -27,7 +27,8 @@ final class RunLinksTest {
   void embeddedToxiproxyOpensNoApiPort() throws IOException {
     Set<String> before = listeningSockets();
 
-    try (RunLinks _ = RunLinks.open(new LinkPlan.Embedded(), Optional.of("labrys"), new Seed(1))) {
+    try (OpenLinks _ =
+        OpenLinks.open(new LinkPlan.Embedded(), Optional.of("labrys"), new Seed(1))) {
       assertThat(listeningSockets()).isEqualTo(before);
     }
   }

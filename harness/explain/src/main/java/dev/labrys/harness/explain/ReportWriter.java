@@ -2,7 +2,7 @@ package dev.labrys.harness.explain;
 
 import dev.labrys.checker.result.Isolation;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.RunCheck;
+import dev.labrys.checker.run.Judgment;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.consistency.LostWrites;
 import dev.labrys.checker.run.liveness.Availability;
@@ -55,8 +55,8 @@ import tools.jackson.databind.JsonNode;
 
 /// Explains the result of a run, and writes its page and its `results.json`. Each part is isolated:
 /// if one fails, the report says so, and still has the verdict.
-public final class RunReporter {
-  private RunReporter() {}
+public final class ReportWriter {
+  private ReportWriter() {}
 
   /// Writes the report of a run that this process has performed. Its stories quote the source code
   /// of the system.
@@ -74,7 +74,7 @@ public final class RunReporter {
   /// Returns the report of a run without modifying its folder.
   public static RunReport explain(RunFolder folder, RunResult result) throws IOException {
     RunRecord record = result.record();
-    RunCheck check = result.check();
+    Judgment check = result.check();
     ExperimentFile stored = ExperimentFile.read(folder.experiment());
     Experiment experiment = folder.readExperiment();
     RunEvents events = record.events();
@@ -173,7 +173,7 @@ public final class RunReporter {
     return report;
   }
 
-  private static List<RunReport.Loss> losses(RunRecord record, RunCheck check) {
+  private static List<RunReport.Loss> losses(RunRecord record, Judgment check) {
     return LostWrites.of(record, check.checkResults()).entrySet().stream()
         .map(lost ->
             new RunReport.Loss(
@@ -372,7 +372,7 @@ public final class RunReporter {
   }
 
   /// Returns all fields and the versions for a report, with keys such as `load.rate`.
-  private static RunReport.Setup setup(ExperimentFile stored, RunCheck check) {
+  private static RunReport.Setup setup(ExperimentFile stored, Judgment check) {
     List<RunReport.Setting> configuration = flatten("", JsonFiles.tree(stored));
     configuration.removeIf(setting -> setting.key().startsWith("versions."));
     List<RunReport.Setting> known = flatten("", JsonFiles.tree(stored.versions()));

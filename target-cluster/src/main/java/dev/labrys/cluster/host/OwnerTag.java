@@ -16,7 +16,7 @@ import org.apache.commons.codec.digest.DigestUtils;
 /// about the owner, but processes in the same PID namespace can check whether the owner has exited.
 ///
 /// @param text letters, digits and `_`; unique for each run
-public record RunTag(String text) {
+public record OwnerTag(String text) {
   /// The environment variable that holds the tag of a process. Its descendants inherit it.
   public static final String VARIABLE = "LABRYS_OWNER";
 
@@ -27,27 +27,27 @@ public record RunTag(String text) {
   private static final ProcessIdentity SELF = ProcessIdentity.self();
   private static final AtomicLong COUNT = new AtomicLong();
 
-  public RunTag {
+  public OwnerTag {
     if (!FORMAT.matcher(text).matches()) {
       throw new IllegalArgumentException("invalid run tag: " + text);
     }
   }
 
   /// Returns a new tag owned by this JVM.
-  public static RunTag next() {
+  public static OwnerTag next() {
     return of(SELF, COUNT.incrementAndGet());
   }
 
   /// Returns one of the tags of `runner`.
-  public static RunTag of(ProcessIdentity runner, long count) {
-    return new RunTag(
+  public static OwnerTag of(ProcessIdentity runner, long count) {
+    return new OwnerTag(
         "%s_%d_%s_%d"
             .formatted(digest(runner.place()), runner.pid(), digest(runner.started()), count));
   }
 
   /// Parses a tag; empty if `text` is malformed.
-  public static Optional<RunTag> parse(String text) {
-    return FORMAT.matcher(text).matches() ? Optional.of(new RunTag(text)) : Optional.empty();
+  public static Optional<OwnerTag> parse(String text) {
+    return FORMAT.matcher(text).matches() ? Optional.of(new OwnerTag(text)) : Optional.empty();
   }
 
   /// Returns whether the owner is known to have exited. Always `false` for an owner on another

@@ -10,8 +10,8 @@ import dev.labrys.harness.engine.store.RunStore;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Monitor;
+import dev.labrys.harness.search.campaign.RunCategory;
 import dev.labrys.harness.search.campaign.RunExecutor;
-import dev.labrys.harness.search.campaign.RunOutcome;
 import dev.labrys.harness.search.campaign.Survival;
 import dev.labrys.harness.suite.results.Results;
 import dev.labrys.history.Seed;
@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(300)
 @Tag("gate")
-final class SuiteRunTest {
+final class NightRunnerTest {
   private static final String TEXT =
       """
       suite: sample
@@ -51,11 +51,11 @@ final class SuiteRunTest {
 
   @TempDir private Path out;
 
-  private SuiteRun night(String text, Optional<Duration> budget, int parallel, Monitor monitor)
+  private NightRunner night(String text, Optional<Duration> budget, int parallel, Monitor monitor)
       throws IOException {
-    return new SuiteRun(
+    return new NightRunner(
         Suite.parse(out.resolve("sample.yaml"), text),
-        new SuiteRun.Options(out, out, Optional.empty(), budget, parallel, true),
+        new NightRunner.Options(out, out, Optional.empty(), budget, parallel, true),
         new Seed(1),
         Samples.DRIVERS,
         monitor);
@@ -76,7 +76,7 @@ final class SuiteRunTest {
 
     Results results = night(text, Optional.empty(), 1, Monitor.NONE).perform(Deadline.none());
 
-    assertThat(results.total().runs(RunOutcome.VACUOUS)).isZero();
+    assertThat(results.total().runs(RunCategory.VACUOUS)).isZero();
     assertThat(results.verdict()).isEqualTo(CampaignOutcome.PASS);
   }
 
@@ -85,7 +85,8 @@ final class SuiteRunTest {
     String text =
         TEXT.replaceAll("faults: .*", "availability: no\nfaults: [leader-disk-stall, bridge]");
     String system = "{system: labrys-raft, set: {check-quorum: false}}";
-    SuiteRun first = night(text.replace("labrys-raft", system), Optional.empty(), 1, Monitor.NONE);
+    NightRunner first =
+        night(text.replace("labrys-raft", system), Optional.empty(), 1, Monitor.NONE);
 
     Results results = first.perform(Deadline.none());
 
@@ -111,10 +112,10 @@ final class SuiteRunTest {
             deadline.interrupt();
           }
         };
-    SuiteRun first = night(TEXT, Optional.empty(), 1, interrupter);
+    NightRunner first = night(TEXT, Optional.empty(), 1, interrupter);
 
     Results interrupted = first.perform(deadline);
-    SuiteRun second = night(TEXT, Optional.empty(), 2, Monitor.NONE);
+    NightRunner second = night(TEXT, Optional.empty(), 2, Monitor.NONE);
     Results resumed = second.perform(Deadline.none());
 
     assertThat(interrupted.status()).isEqualTo(Status.INCONCLUSIVE);
@@ -126,7 +127,7 @@ final class SuiteRunTest {
 
   @Test
   void resultsThatCannotBeSavedAreAnError() throws IOException {
-    SuiteRun night = night(TEXT, Optional.empty(), 1, Monitor.NONE);
+    NightRunner night = night(TEXT, Optional.empty(), 1, Monitor.NONE);
     Files.createDirectories(night.folder().path().resolve(Results.FILE).resolve("obstacle"));
 
     assertThatThrownBy(() -> night.perform(Deadline.none())).isInstanceOf(IOException.class);
@@ -143,7 +144,7 @@ final class SuiteRunTest {
             boolean _ = file.delete() && new File(file, "obstacle").mkdirs();
           }
         };
-    SuiteRun night = night(TEXT, Optional.empty(), 1, saboteur);
+    NightRunner night = night(TEXT, Optional.empty(), 1, saboteur);
     results.add(night.folder().path().resolve(Results.FILE));
 
     assertThat(night.perform(Deadline.none()).verdict()).isEqualTo(CampaignOutcome.PASS);
@@ -157,8 +158,8 @@ final class SuiteRunTest {
             out.resolve("sample.yaml"),
             TEXT.replace("labrys-raft", "{system: labrys-raft, set: {mutant: applies-twice}}"));
     Cell cell = suite.cells().getFirst();
-    CellRun run =
-        new CellRun(
+    CellCampaign run =
+        new CellCampaign(
             suite,
             cell,
             new Seed(1),

@@ -47,7 +47,7 @@ import java.util.stream.Stream;
 /// @param remarks sentences for readers of the report
 /// @param invariants those that the events of the nodes sufficed to check
 /// @param coverage sentences that name the invariants that were checked, and the others
-public record RunCheck(
+public record Judgment(
     List<CheckResult> checkResults,
     List<String> remarks,
     Set<Invariant> invariants,
@@ -80,7 +80,7 @@ public record RunCheck(
   /// @param checks the checks of the workload by model; Labrys's own models need no entry
   /// @param budget the search budget for the operations of each model
   /// @throws IOException if the events of the nodes can't be read
-  public static RunCheck of(RunRecord record, Map<String, Check> checks, SearchBudget budget)
+  public static Judgment of(RunRecord record, Map<String, Check> checks, SearchBudget budget)
       throws IOException {
     List<CheckResult> failures = new ArrayList<>();
     Optional<RaftCheck> raft = Optional.empty();
@@ -96,12 +96,12 @@ public record RunCheck(
 
   /// Checks a run whose node events have already been consumed by `raft`, which is empty if the
   /// nodes reported no events.
-  public static RunCheck of(
+  public static Judgment of(
       RunRecord record, Optional<RaftCheck> raft, Map<String, Check> checks, SearchBudget budget) {
     return of(record, raft, checks, budget, List.of());
   }
 
-  private static RunCheck of(
+  private static Judgment of(
       RunRecord record,
       Optional<RaftCheck> raft,
       Map<String, Check> checks,
@@ -122,7 +122,7 @@ public record RunCheck(
       malformed.stream()
           .filter(RunHistory.MalformedReply::isCorrupt)
           .findFirst()
-          .map(RunCheck::corruption)
+          .map(Judgment::corruption)
           .ifPresent(checkResults::add);
       checkResults.addAll(checkOperations(record, checks, budget));
     }
@@ -142,7 +142,7 @@ public record RunCheck(
                 Comparator.nullsLast(Violation.BY_SEVERITY))
             .thenComparing(
                 result -> !(hasFailed && result.checker().equals(HarnessCheck.CHECKER))));
-    return new RunCheck(
+    return new Judgment(
         Continuation.suspend(checkResults, record.events()),
         remarks,
         raft.map(RaftCheck::checked).orElse(Set.of()),

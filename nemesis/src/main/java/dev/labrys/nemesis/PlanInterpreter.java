@@ -41,7 +41,7 @@ import java.util.stream.IntStream;
 /// Each step and each kind of random fault has its own random stream. The draws of one step
 /// therefore do not depend on how often another has run. When the plan ends, its open faults are
 /// healed, and its permanent faults are injected.
-final class PlanRun {
+final class PlanInterpreter {
 
   /// The minimum duration of a repetition, which keeps an empty step from looping forever.
   private static final long MIN_REPETITION = 1_000_000;
@@ -93,7 +93,7 @@ final class PlanRun {
         .toList();
   }
 
-  PlanRun(Plan plan, Seed seed, PlanEnvironment environment) {
+  PlanInterpreter(Plan plan, Seed seed, PlanEnvironment environment) {
     this.plan = plan;
     this.seed = seed;
     this.environment = environment;

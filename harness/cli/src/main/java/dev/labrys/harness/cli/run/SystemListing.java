@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Formats the output of `labrys run --list`.
-final class RunList {
-  private RunList() {}
+final class SystemListing {
+  private SystemListing() {}
 
   static String text(ClusterPlan cluster, Drivers drivers) throws IOException {
     drivers.of(cluster).check();

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-final class RunCheckTest {
+final class JudgmentTest {
   private final RunScript run = new RunScript();
 
   /// Records a failover under load, and a quiet period.
@@ -222,7 +222,7 @@ final class RunCheckTest {
     run.clients().ok(1, Value.nil());
   }
 
-  private static List<String> violations(RunCheck check) {
+  private static List<String> violations(Judgment check) {
     return CheckResult.violations(check.checkResults()).stream().map(Violation::title).toList();
   }
 
@@ -241,14 +241,14 @@ final class RunCheckTest {
 
   @Test
   void checkThatThrowsIsInconclusive() {
-    RunCheck.NamedCheck broken =
-        new RunCheck.NamedCheck("broken", _ -> List.of(List.<CheckResult>of().getFirst()));
+    Judgment.NamedCheck broken =
+        new Judgment.NamedCheck("broken", _ -> List.of(List.<CheckResult>of().getFirst()));
 
     assertThat(broken.apply(run.recorder().toRecord()))
         .singleElement()
         .satisfies(result -> {
           assertThat(result.isAnomaly()).isTrue();
-          assertThat(result.reason()).contains("NoSuchElementException, at RunCheckTest.java");
+          assertThat(result.reason()).contains("NoSuchElementException, at JudgmentTest.java");
         });
   }
 
@@ -306,8 +306,8 @@ final class RunCheckTest {
   void reportsLostWriteIfSearchGivesUp() {
     recordViolations();
 
-    RunCheck check =
-        RunCheck.of(
+    Judgment check =
+        Judgment.of(
             run.recorder().toRecord(),
             Optional.empty(),
             Map.of(),

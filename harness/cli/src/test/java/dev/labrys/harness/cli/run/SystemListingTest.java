@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
-final class RunListTest {
+final class SystemListingTest {
   private static final Path HERE = Path.of("");
 
   /// Returns the output before and after the heading of the impossible faults.

@@ -1,6 +1,6 @@
 package dev.labrys.cluster.container;
 
-import dev.labrys.cluster.host.RunTag;
+import dev.labrys.cluster.host.OwnerTag;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -10,7 +10,7 @@ import org.testcontainers.DockerClientFactory;
 ///
 /// An engine may serve several machines, each with several PID namespaces. Only a process in the
 /// same namespace can determine whether a runner has exited.
-record RunLabels(RunTag owner) {
+record ResourceLabels(OwnerTag owner) {
 
   /// The label with the ID of the run.
   static final String LABEL = "dev.labrys.run";
@@ -19,8 +19,8 @@ record RunLabels(RunTag owner) {
   private static final String NODE = "dev.labrys.node";
 
   /// Creates a run with a new ID.
-  static RunLabels begin() {
-    return new RunLabels(RunTag.next());
+  static ResourceLabels begin() {
+    return new ResourceLabels(OwnerTag.next());
   }
 
   /// Returns the ID of the run.
@@ -29,8 +29,8 @@ record RunLabels(RunTag owner) {
   }
 
   /// Returns the tag in `labels`, if Labrys set them.
-  static Optional<RunTag> ownerIn(Map<String, String> labels) {
-    return RunTag.parse(labels.getOrDefault(OWNER, ""));
+  static Optional<OwnerTag> ownerIn(Map<String, String> labels) {
+    return OwnerTag.parse(labels.getOrDefault(OWNER, ""));
   }
 
   /// Returns the name of a resource.

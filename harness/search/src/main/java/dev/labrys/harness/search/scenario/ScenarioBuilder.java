@@ -31,7 +31,8 @@ import java.util.function.Function;
 
 /// Makes a run from the steps that a scenario draws, by adding an ending, a load and a recovery
 /// bound. Times are in election timeouts.
-record RunBuilder(String name, long seed, Draw draw, DrawnCluster cluster, Profile.Timing timing) {
+record ScenarioBuilder(
+    String name, long seed, Draw draw, DrawnCluster cluster, Profile.Timing timing) {
   /// The faults of a minority that end a run with a partial partition, if the drawn one can't.
   static final List<Fault> PARTIAL_PARTITIONS =
       List.of(KILL.on(MINORITY), ISOLATE.on(ONE).with(DIRECTION, INBOUND));

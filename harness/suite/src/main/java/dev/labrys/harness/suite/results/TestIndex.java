@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /// Each test writes a small [Listing] into its own directory, and the page is made from all of
 /// them. So concurrent commands need no lock, and deleting a directory removes its row. No verdict
 /// depends on the index, and errors in writing it are ignored. This class is thread-safe.
-public final class RunIndex implements AutoCloseable {
+public final class TestIndex implements AutoCloseable {
   public static final String DEFAULT_DIRECTORY = "runs";
   public static final String PAGE = "index.html";
 
@@ -52,7 +52,7 @@ public final class RunIndex implements AutoCloseable {
   /// Lists the test in `folder` as running.
   ///
   /// @param directory the directory of the index, which contains `folder`
-  public RunIndex(Path directory, Path folder, Listing.Kind kind, String title) {
+  public TestIndex(Path directory, Path folder, Listing.Kind kind, String title) {
     this.directory = directory.toAbsolutePath().normalize();
     this.folder = folder;
     this.kind = kind;

@@ -4,7 +4,7 @@ import dev.labrys.checker.Status;
 import java.util.List;
 
 /// What one run means for its campaign: its verdict, unless all its violations are known.
-public enum RunOutcome {
+public enum RunCategory {
   VALID(Status.VALID),
   VACUOUS(Status.VACUOUS),
   /// A known violation has ended the run or suspended checks, so the run shows nothing to work.
@@ -15,11 +15,11 @@ public enum RunOutcome {
 
   private final Status status;
 
-  RunOutcome(Status status) {
+  RunCategory(Status status) {
     this.status = status;
   }
 
-  static RunOutcome of(Status status, List<Finding> findings) {
+  static RunCategory of(Status status, List<Finding> findings) {
     return switch (status) {
       case VALID -> VALID;
       case VACUOUS -> VACUOUS;

@@ -8,28 +8,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-final class RunTagTest {
+final class OwnerTagTest {
 
   @Test
   void tagsAreUnique() {
-    assertThat(RunTag.next()).isNotEqualTo(RunTag.next());
-    assertThat(RunTag.next().text()).matches("[a-z0-9_]+");
+    assertThat(OwnerTag.next()).isNotEqualTo(OwnerTag.next());
+    assertThat(OwnerTag.next().text()).matches("[a-z0-9_]+");
   }
 
   @Test
   void roundTripsThroughText() {
-    RunTag mark = RunTag.next();
+    OwnerTag mark = OwnerTag.next();
 
-    assertThat(RunTag.parse(mark.text())).contains(mark);
-    assertThat(RunTag.parse("run")).isEmpty();
-    assertThat(RunTag.parse(mark + "/..")).isEmpty();
-    assertThatThrownBy(() -> new RunTag("run")).isInstanceOf(IllegalArgumentException.class);
+    assertThat(OwnerTag.parse(mark.text())).contains(mark);
+    assertThat(OwnerTag.parse("run")).isEmpty();
+    assertThat(OwnerTag.parse(mark + "/..")).isEmpty();
+    assertThatThrownBy(() -> new OwnerTag("run")).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
   void runIsOverOnceRunnerExits() throws IOException {
     Process process = new ProcessBuilder("sleep", "1000").start();
-    RunTag mark = RunTag.of(ProcessIdentity.of(process.toHandle()), 1);
+    OwnerTag mark = OwnerTag.of(ProcessIdentity.of(process.toHandle()), 1);
     try {
       assertThat(mark.isGone()).isFalse();
       assertThat(mark.isIn(CleanupScope.ORPHANS)).isFalse();
@@ -46,15 +46,15 @@ final class RunTagTest {
   void runnerWithReusedPidIsGone() {
     ProcessIdentity self = ProcessIdentity.self();
 
-    assertThat(RunTag.of(self, 1).isGone()).isFalse();
-    assertThat(RunTag.of(new ProcessIdentity(self.place(), self.pid(), "before"), 1).isGone())
+    assertThat(OwnerTag.of(self, 1).isGone()).isFalse();
+    assertThat(OwnerTag.of(new ProcessIdentity(self.place(), self.pid(), "before"), 1).isGone())
         .isTrue();
   }
 
   @Test
   void stateOfRemoteRunIsUnknown() {
     ProcessIdentity self = ProcessIdentity.self();
-    RunTag mark = RunTag.of(new ProcessIdentity("another machine", self.pid(), "then"), 1);
+    OwnerTag mark = OwnerTag.of(new ProcessIdentity("another machine", self.pid(), "then"), 1);
 
     assertThat(mark.isGone()).isFalse();
     assertThat(mark.isIn(CleanupScope.ALL)).isFalse();

@@ -20,7 +20,7 @@ import java.util.stream.LongStream;
 import tools.jackson.core.JsonGenerator;
 
 /// Writes the chart and log data of a run's page, which `run-model.js` reads.
-final class RunData {
+final class ChartData {
   private static final int MAX_POINTS = 20_000;
   private static final int MAX_TOTAL_POINTS = 60_000;
   private static final int MAX_FUNCTIONS = 40;
@@ -33,19 +33,19 @@ final class RunData {
   private final JsonGenerator json;
   private final JsonArrays arrays;
   private final RunReport report;
-  private final RunClock clock;
+  private final TimeAxis clock;
   private final Buckets buckets;
 
-  private RunData(JsonGenerator json, RunReport report) {
+  private ChartData(JsonGenerator json, RunReport report) {
     this.json = json;
     this.arrays = new JsonArrays(json);
     this.report = report;
-    this.clock = RunClock.of(report);
+    this.clock = TimeAxis.of(report);
     this.buckets = Buckets.of(clock);
   }
 
   static void write(JsonGenerator json, RunReport report) {
-    RunData data = new RunData(json, report);
+    ChartData data = new ChartData(json, report);
     json.writeStartObject();
     json.writeNumberProperty("end", data.clock.endNanos());
     json.writeNumberProperty("bucket", data.buckets.nanos());
@@ -101,7 +101,7 @@ final class RunData {
     List<long[]> percentiles = buckets.percentiles(operations, PER_MILLE);
     for (int line = 0; line < PER_MILLE.size(); line++) {
       json.writeName("p" + PER_MILLE.get(line) / 10);
-      tuple(LongStream.of(percentiles.get(line)).map(RunData::round).toArray());
+      tuple(LongStream.of(percentiles.get(line)).map(ChartData::round).toArray());
     }
   }
 
