@@ -46,7 +46,7 @@ final class Proxy {
   private int port;
 
   /// @param inbound the link from the party that connects to the node
-  /// @param onData is called when a party has sent data, which waits until it returns
+  /// @param onData is called when data arrives, before that data is forwarded
   Proxy(
       EventLoop loop,
       DirectedLink inbound,

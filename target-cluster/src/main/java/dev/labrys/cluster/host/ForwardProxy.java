@@ -191,14 +191,13 @@ public final class ForwardProxy implements Closeable {
           ChannelFuture _ =
               channel
                   .writeAndFlush(Unpooled.EMPTY_BUFFER)
-                  .addListener(_ -> channel.shutdownOutput());
+                  .addListener(_ -> { ChannelFuture _ = channel.shutdownOutput(); });
         });
         Future<?> _ =
             context
                 .executor()
                 .schedule(
-                    () -> context.close(),
-                    peer == null ? 0 : timeout.toNanos(),
+                    () -> { ChannelFuture _ = context.close(); }, peer == null ? 0 : timeout.toNanos(),
                     TimeUnit.NANOSECONDS);
       }
     }
@@ -206,7 +205,7 @@ public final class ForwardProxy implements Closeable {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
       connections.decrementAndGet();
-      whenConnected(SocketChannel::close);
+      whenConnected(channel -> { ChannelFuture _ = channel.close(); });
     }
 
     private void whenConnected(Consumer<SocketChannel> action) {

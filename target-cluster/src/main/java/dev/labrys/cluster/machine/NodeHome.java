@@ -11,8 +11,7 @@ import java.util.Optional;
 ///
 /// @param lease undoes faults there if the runner dies
 /// @param folder where to keep disk images and backups
-/// @param kill for a node that outlives the run, the command that kills it. Its files belong to
-///   another user, and the host must be able to restore them by itself
+/// @param kill the command that kills a node that Labrys did not start; otherwise empty. If the runner dies, the host runs it before it restores the node's files, as their owner
 public record NodeHome(HostLease lease, Path folder, Optional<List<String>> kill) {
   /// The subject of the processes and disks of the nodes that Labrys starts. A disk is unmounted
   /// after they are killed.

@@ -35,7 +35,7 @@ record SqlTransaction(Connection connection, SqlMapping mapping, String keyPrefi
     }
   }
 
-  /// Returns the result of an action.
+  /// Executes the SQL statements of one client operation, and returns its result.
   Value perform(Action action) throws SQLException {
     String key = keyPrefix + action.model() + "/";
     return switch (action.model()) {

@@ -111,7 +111,7 @@ public final class FindingSaver {
   /// Adds hints to the story of a finding, and saves a second run of it if that looks different.
   public void addHints(Finding finding, Hints hints, Deadline deadline) {
     List<Reproduction> runs = runs(finding);
-    // A step that never ends reports no code.
+    // Hints need code coverage, which a node that hangs never reports.
     if (runs.isEmpty() || finding.violation().kind() == Violation.Kind.HANG) {
       return;
     }
