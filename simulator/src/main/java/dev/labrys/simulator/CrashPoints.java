@@ -7,8 +7,8 @@ import dev.labrys.history.record.node.Observer;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.os.file.Change;
+import dev.labrys.simulator.os.file.InodePaths;
 import dev.labrys.simulator.os.file.Journal;
-import dev.labrys.simulator.os.file.Names;
 import dev.labrys.simulator.os.file.Volume;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -50,7 +50,7 @@ public final class CrashPoints implements Observer {
   }
 
   private static final class Disk {
-    private final Names names = new Names();
+    private final InodePaths names = new InodePaths();
     private final Map<String, Integer> counts = new HashMap<>();
     private String context = "";
 
@@ -147,7 +147,7 @@ public final class CrashPoints implements Observer {
     }
   }
 
-  private static String describe(Change change, Names names) {
+  private static String describe(Change change, InodePaths names) {
     Path path = Volume.DATA_FOLDER.relativize(names.of(change.inode()));
     return switch (change) {
       case Change.Link link -> "the creation of " + path.resolve(link.name());

@@ -183,6 +183,6 @@ public interface Generator {
     if (busy < 1) {
       throw new IllegalArgumentException("concurrency must be at least 1, not " + busy);
     }
-    return new AtMost(busy, this);
+    return new ConcurrencyLimit(busy, this);
   }
 }

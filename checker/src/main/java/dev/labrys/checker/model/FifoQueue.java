@@ -39,7 +39,7 @@ record FifoQueue() implements Model<PersistentQueue> {
 
   @Override
   public boolean isReadOnly(Call call) {
-    return call.function().equals("dequeue") && Removal.foundEmpty(call);
+    return call.function().equals("dequeue") && RemovalCall.foundEmpty(call);
   }
 
   @Override
@@ -50,7 +50,7 @@ record FifoQueue() implements Model<PersistentQueue> {
   static Shape.Sequence.Access access(Call call) {
     return switch (call.function()) {
       case "enqueue" -> new Shape.Sequence.Insert(call.input());
-      case "dequeue" -> Removal.access(call);
+      case "dequeue" -> RemovalCall.access(call);
       default -> new Shape.Sequence.Other();
     };
   }

@@ -56,7 +56,7 @@ record UnorderedQueue() implements Model<ValueMap<Integer>> {
 
   @Override
   public boolean isReadOnly(Call call) {
-    return call.function().equals("dequeue") && Removal.foundEmpty(call);
+    return call.function().equals("dequeue") && RemovalCall.foundEmpty(call);
   }
 
   @Override

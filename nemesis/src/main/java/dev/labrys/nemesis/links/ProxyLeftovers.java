@@ -1,9 +1,9 @@
 package dev.labrys.nemesis.links;
 
 import dev.labrys.cluster.Address;
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.OwnerTag;
+import dev.labrys.cluster.host.RunsToClean;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +12,7 @@ import java.util.Set;
 /// their names.
 ///
 /// The liveness of a runner on another machine or in a container can't be checked, so its proxies
-/// are kept even with [CleanupScope#ALL].
+/// are kept even with [RunsToClean#ALL].
 public final class ProxyLeftovers implements Leftovers {
   private final Address server;
   private final ToxiproxyServer api;
@@ -26,7 +26,7 @@ public final class ProxyLeftovers implements Leftovers {
   }
 
   @Override
-  public List<Leftover> list(CleanupScope scope) throws IOException {
+  public List<Leftover> list(RunsToClean scope) throws IOException {
     return api.proxies().stream()
         .sorted()
         .flatMap(proxy ->

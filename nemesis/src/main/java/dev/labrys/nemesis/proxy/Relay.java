@@ -69,7 +69,7 @@ final class Relay {
         context.fireChannelInactive();
       }
 
-      /// A reset ends the stream. What was read before it is still delivered.
+      // A reset ends the stream. What was read before it is still delivered.
       @Override
       public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         ChannelFuture _ = context.close();

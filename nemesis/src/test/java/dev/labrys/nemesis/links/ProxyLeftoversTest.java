@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.OwnerTag;
+import dev.labrys.cluster.host.RunsToClean;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
 import java.util.List;
@@ -52,22 +52,22 @@ final class ProxyLeftoversTest {
     Process killed = LinksRunner.start(api);
     try (ToxiproxyLinks living = ToxiproxyLinks.shared(api)) {
       living.between(new Party.Clients(), NodeId.numbered(1), NOWHERE, LOOPBACK);
-      assertThat(leftovers.find(CleanupScope.ORPHANS)).isEmpty();
+      assertThat(leftovers.find(RunsToClean.ORPHANS)).isEmpty();
       assertThat(there()).hasSize(4);
 
       killed.destroyForcibly().onExit().join();
 
-      List<String> found = leftovers.find(CleanupScope.ORPHANS);
+      List<String> found = leftovers.find(RunsToClean.ORPHANS);
       assertThat(found)
           .singleElement()
           .asString()
           .startsWith("proxy labrys.")
           .contains(".clients.n1-")
           .endsWith(" at " + api);
-      assertThat(leftovers.remove(CleanupScope.ORPHANS)).isEqualTo(found);
-      assertThat(leftovers.find(CleanupScope.ORPHANS)).isEmpty();
+      assertThat(leftovers.remove(RunsToClean.ORPHANS)).isEqualTo(found);
+      assertThat(leftovers.find(RunsToClean.ORPHANS)).isEmpty();
       assertThat(there()).hasSize(3).contains("of-somebody-else", "labrys.run.clients.n1");
-      assertThat(leftovers.find(CleanupScope.ALL)).hasSize(1);
+      assertThat(leftovers.find(RunsToClean.ALL)).hasSize(1);
     } finally {
       killed.destroyForcibly().onExit().join();
     }
@@ -81,8 +81,8 @@ final class ProxyLeftoversTest {
     try (ToxiproxyLinks links = ToxiproxyLinks.at(api, elsewhere)) {
       links.between(new Party.Clients(), NodeId.numbered(1), NOWHERE, LOOPBACK);
 
-      assertThat(leftovers.find(CleanupScope.ORPHANS)).isEmpty();
-      assertThat(leftovers.find(CleanupScope.ALL)).isEmpty();
+      assertThat(leftovers.find(RunsToClean.ORPHANS)).isEmpty();
+      assertThat(leftovers.find(RunsToClean.ALL)).isEmpty();
     }
   }
 
@@ -90,7 +90,7 @@ final class ProxyLeftoversTest {
   void reportsUnreachableServer() {
     server.close();
 
-    assertThatThrownBy(() -> leftovers.find(CleanupScope.ORPHANS))
+    assertThatThrownBy(() -> leftovers.find(RunsToClean.ORPHANS))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("cannot reach the Toxiproxy server at");
     assertThatThrownBy(() -> ToxiproxyLinks.shared(api))

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Passes lines to the client port of a program, and its answers back. It needs no threads.
-public final class LineSessions implements Sessions {
+public final class LineSessions implements PortSessions {
   private static final int MAX_IDLE_SESSIONS = 20;
   private static final int MAX_LINE_LENGTH = 16 << 20;
 

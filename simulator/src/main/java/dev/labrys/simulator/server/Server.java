@@ -55,7 +55,7 @@ final class Server implements Node, ServerProcess.Listener {
   private final ServerProcess.Startup startup;
   private final Setup setup;
   private final Deque<Runnable> tasks = new ArrayDeque<>();
-  private final Map<Long, Sessions> routes = new HashMap<>();
+  private final Map<Long, PortSessions> routes = new HashMap<>();
   private final Deque<String> tail = new ArrayDeque<>();
 
   private Consumer<Output> outputs = _ -> {};
@@ -242,7 +242,7 @@ final class Server implements Node, ServerProcess.Listener {
   }
 
   /// Returns a new session of the line protocol, which connects on first use.
-  Sessions session() {
+  PortSessions session() {
     return new LineSessions(
         machine,
         machine.network,
@@ -251,12 +251,12 @@ final class Server implements Node, ServerProcess.Listener {
   }
 
   /// Returns a session for one request to a port of the server itself.
-  Sessions session(int port, Predicate<byte[]> isComplete) {
+  PortSessions session(int port, Predicate<byte[]> isComplete) {
     return new SingleRequest(machine, machine.network, port, isComplete, this::emit);
   }
 
   /// Returns an input that sends a request in a session.
-  Input request(long id, Sessions session, byte[] request) {
+  Input request(long id, PortSessions session, byte[] request) {
     routes.put(id, session);
     return new Input.Request(id, request);
   }

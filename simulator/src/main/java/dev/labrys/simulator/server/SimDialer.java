@@ -62,11 +62,11 @@ record SimDialer(Simulation simulation, ServerNodes nodes, Fibers ticker) implem
   private final class Session implements Wire {
     private final SimNode node;
     private final boolean isDirect;
-    private final Function<Server, Sessions> connect;
+    private final Function<Server, PortSessions> connect;
     private Server server;
-    private Sessions lines;
+    private PortSessions lines;
 
-    Session(Address address, Function<Server, Sessions> connect) throws NotDoneException {
+    Session(Address address, Function<Server, PortSessions> connect) throws NotDoneException {
       this.node = simulation.node(address.port());
       requireUp(node);
       this.isDirect = !address.host().equals(CLIENTS);

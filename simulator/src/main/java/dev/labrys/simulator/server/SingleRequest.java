@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Sends one request of any protocol on a connection of its own.
-public final class SingleRequest implements Sessions {
+public final class SingleRequest implements PortSessions {
   private static final int MAX_BYTES = 16 << 20;
 
   private final Kernel kernel;

@@ -22,7 +22,7 @@ final class Candidate implements Role {
   static Role start(Server server, Campaign campaign) {
     server.startNextTerm();
     server.restartElectionTimer();
-    Voter.requestVotes(server, server.term(), campaign);
+    VoteRequests.requestVotes(server, server.term(), campaign);
     return new Candidate(server);
   }
 

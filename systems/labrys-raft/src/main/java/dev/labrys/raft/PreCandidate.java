@@ -31,7 +31,7 @@ final class PreCandidate implements Role {
     if (role.hasQuorum()) {
       return Candidate.start(server, Campaign.ELECTION);
     }
-    Voter.requestVotes(server, server.term() + 1, Campaign.PRE_VOTE);
+    VoteRequests.requestVotes(server, server.term() + 1, Campaign.PRE_VOTE);
     return role;
   }
 

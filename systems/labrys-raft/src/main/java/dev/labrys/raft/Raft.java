@@ -101,16 +101,16 @@ public final class Raft implements Replica {
 
   private void onRequestVote(ServerId from, RequestVote request) {
     if (request.campaign() == Campaign.PRE_VOTE) {
-      Voter.preVote(role, from, request);
+      VoteRequests.preVote(role, from, request);
       return;
     }
     if (request.term() > server.term()) {
-      if (Voter.isDisruptive(role, request)) {
+      if (VoteRequests.isDisruptive(role, request)) {
         return;
       }
       enterTerm(request.term(), from);
     }
-    role = Voter.vote(role, from, request);
+    role = VoteRequests.vote(role, from, request);
   }
 
   /// Enters a later term as a follower (§5.1).

@@ -12,7 +12,7 @@ import dev.labrys.raft.Status.RoleName;
 /// The role of a server in its current term. Each handler returns the server's next role.
 ///
 /// A role receives only messages from the current term, except for pre-vote replies, which belong
-/// to no term. Vote requests bypass the role: [Voter] handles them.
+/// to no term. Vote requests bypass the role: [VoteRequests] handles them.
 sealed interface Role permits Follower, PreCandidate, Candidate, Leader {
 
   Server server();

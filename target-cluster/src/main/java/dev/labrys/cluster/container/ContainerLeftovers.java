@@ -2,8 +2,8 @@ package dev.labrys.cluster.container;
 
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
+import dev.labrys.cluster.host.RunsToClean;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /// their labels.
 ///
 /// A runner on another machine or in another container may still be alive, so its resources are
-/// removed only with [CleanupScope#ALL].
+/// removed only with [RunsToClean#ALL].
 public final class ContainerLeftovers implements Leftovers {
   /// An engine completes the last request of a killed runner, and only then lists what that
   /// created. It offers no way to wait for that. A network takes about 150 ms.
@@ -27,11 +27,11 @@ public final class ContainerLeftovers implements Leftovers {
   }
 
   @Override
-  public List<Leftover> list(CleanupScope scope) throws IOException {
+  public List<Leftover> list(RunsToClean scope) throws IOException {
     List<Leftover> found = new ArrayList<>();
     for (EngineResources.Resource resource : resources.listAll()) {
       ResourceLabels.ownerIn(resource.labels())
-          .filter(owner -> scope == CleanupScope.ALL || owner.isGone())
+          .filter(owner -> scope == RunsToClean.ALL || owner.isGone())
           .ifPresent(owner -> found.add(new Leftover(resource.name(), owner, resource::remove)));
     }
     return found;
@@ -39,7 +39,7 @@ public final class ContainerLeftovers implements Leftovers {
 
   /// Removes whole runs, because their resources depend on each other.
   @Override
-  public void remove(CleanupScope scope, Consumer<String> removed) throws IOException {
+  public void remove(RunsToClean scope, Consumer<String> removed) throws IOException {
     Await.sleep(SETTLING_TIME);
     List<String> runs =
         list(scope).stream().map(found -> found.owner().shortId()).distinct().toList();

@@ -86,11 +86,11 @@ public final class ExternalCommand {
     return builder;
   }
 
-  /// Returns the executable of that name on the `PATH`, if there is one.
+  /// Returns the executable with that absolute path, or with that name on the `PATH`.
   public static Optional<Path> find(String program) {
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
         .filter(folder -> !folder.isEmpty())
-        .map(folder -> Path.of(folder, program).toAbsolutePath())
+        .map(folder -> Path.of(folder).resolve(program).toAbsolutePath())
         .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
         .findFirst();
   }

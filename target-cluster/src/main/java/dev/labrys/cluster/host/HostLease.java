@@ -106,9 +106,9 @@ public final class HostLease implements Closeable {
   ///
   /// @throws IOException if another run holds such a lease
   public void acquireExclusively() throws IOException {
-    siblings.remove(CleanupScope.ORPHANS);
+    siblings.remove(RunsToClean.ORPHANS);
     acquire();
-    if (siblings.list(CleanupScope.ALL).size() > 1) {
+    if (siblings.list(RunsToClean.ALL).size() > 1) {
       throw new IOException("another run is using " + host.name());
     }
   }
@@ -238,7 +238,7 @@ public final class HostLease implements Closeable {
         boolean isHeld = lease.group(1).equals("held");
         OwnerTag.parse(lease.group(3))
             .filter(tag ->
-                scope == CleanupScope.ALL || tag.isGone() || (!isHeld && tag.runner().isEmpty()))
+                scope == RunsToClean.ALL || tag.isGone() || (!isHeld && tag.runner().isEmpty()))
             .ifPresent(tag ->
                 found.add(
                     new Leftovers.Leftover(

@@ -20,17 +20,17 @@ public interface Leftovers {
   record Leftover(String name, OwnerTag owner, Timeline.Work removal) {}
 
   /// Returns the resources in `scope`.
-  List<Leftover> list(CleanupScope scope) throws IOException;
+  List<Leftover> list(RunsToClean scope) throws IOException;
 
   /// Returns the display names of the resources that [#remove] would remove.
-  default List<String> find(CleanupScope scope) throws IOException {
+  default List<String> find(RunsToClean scope) throws IOException {
     return list(scope).stream().map(Leftover::name).toList();
   }
 
-  /// Returns the live runners that use resources in [CleanupScope#ALL]. They must be terminated
+  /// Returns the live runners that use resources in [RunsToClean#ALL]. They must be terminated
   /// before the resources are removed.
   default Set<ProcessHandle> runners() throws IOException {
-    return list(CleanupScope.ALL).stream()
+    return list(RunsToClean.ALL).stream()
         .flatMap(leftover -> leftover.owner().runner().stream())
         .collect(Collectors.toSet());
   }
@@ -39,7 +39,7 @@ public interface Leftovers {
   ///
   /// @param removed receives each name as soon as that resource is removed
   /// @throws IOException if a resource could not be removed; all others are still removed
-  default void remove(CleanupScope scope, Consumer<String> removed) throws IOException {
+  default void remove(RunsToClean scope, Consumer<String> removed) throws IOException {
     BestEffort.forEach(
         list(scope),
         leftover -> {
@@ -52,7 +52,7 @@ public interface Leftovers {
   ///
   /// @return the names of the removed resources
   /// @throws IOException if a resource could not be removed; all others are still removed
-  default List<String> remove(CleanupScope scope) throws IOException {
+  default List<String> remove(RunsToClean scope) throws IOException {
     List<String> removed = new ArrayList<>();
     remove(scope, removed::add);
     return removed;

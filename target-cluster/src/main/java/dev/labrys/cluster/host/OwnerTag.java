@@ -68,7 +68,7 @@ public record OwnerTag(String text) {
   }
 
   /// Returns whether a cleanup with this scope removes the resource.
-  public boolean isIn(CleanupScope scope) {
+  public boolean isIn(RunsToClean scope) {
     return switch (scope) {
       case ORPHANS -> isGone();
       case ALL -> isLocal();

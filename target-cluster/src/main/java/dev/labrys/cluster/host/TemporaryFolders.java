@@ -32,7 +32,7 @@ public final class TemporaryFolders implements Leftovers {
   }
 
   @Override
-  public List<Leftover> list(CleanupScope scope) throws IOException {
+  public List<Leftover> list(RunsToClean scope) throws IOException {
     return FileTrees.names(parent).stream()
         .map(parent::resolve)
         .flatMap(file ->

@@ -64,7 +64,7 @@ final class DelayLine implements AutoCloseable {
   }
 
   private void run(Bridge bridge) {
-    try (BridgeSocket socket = BridgeSocket.open(bridge)) {
+    try (BridgeTap socket = BridgeTap.open(bridge)) {
       opened.complete(true);
       while (!isClosed) {
         Optional<byte[]> frame = socket.receive(sendDue(socket));
@@ -79,7 +79,7 @@ final class DelayLine implements AutoCloseable {
   }
 
   /// Sends the frames that are due, and returns how many milliseconds the next one can wait.
-  private int sendDue(BridgeSocket socket) {
+  private int sendDue(BridgeTap socket) {
     while (!held.isEmpty()) {
       long remainingNanos = held.element().dueNanos() - nowNanos();
       if (remainingNanos > 0) {
@@ -93,7 +93,7 @@ final class DelayLine implements AutoCloseable {
   }
 
   private void hold(byte[] frame) throws IOException {
-    AddressPair pair = BridgeSocket.addresses(frame);
+    AddressPair pair = BridgeTap.addresses(frame);
     LinkState.Delayed delay = delays.get(pair);
     if (delay != null && heldBytes < MAX_HELD_BYTES) {
       long drawn =

@@ -178,7 +178,7 @@ public final class KernelLinks implements Links {
     if (bridge.isPresent()) {
       throw new IOException("these links belong to another cluster");
     }
-    BridgeSocket.prepare();
+    BridgeTap.prepare();
     bridge = Optional.of(new LocalBridge(device));
   }
 

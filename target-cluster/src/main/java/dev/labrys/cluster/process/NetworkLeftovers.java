@@ -1,14 +1,14 @@
 package dev.labrys.cluster.process;
 
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
+import dev.labrys.cluster.host.RunsToClean;
 import java.io.IOException;
 import java.util.List;
 
 /// The network namespaces of runs, with their links.
 public final class NetworkLeftovers implements Leftovers {
   @Override
-  public List<Leftover> list(CleanupScope scope) throws IOException {
+  public List<Leftover> list(RunsToClean scope) throws IOException {
     return Namespaces.owners().stream()
         .filter(owner -> owner.isIn(scope))
         .map(owner ->

@@ -1,9 +1,9 @@
 package dev.labrys.cluster.process;
 
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.LocalHost;
 import dev.labrys.cluster.host.OwnerTag;
+import dev.labrys.cluster.host.RunsToClean;
 import dev.labrys.cluster.machine.ProcessCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ public final class ProcessLeftovers implements Leftovers {
   private static final Pattern TAG = Pattern.compile("(?:^|\0)" + OwnerTag.VARIABLE + "=(\\w+)\0");
 
   @Override
-  public List<Leftover> list(CleanupScope scope) {
+  public List<Leftover> list(RunsToClean scope) {
     List<Leftover> leftovers = new ArrayList<>();
     byOwner()
         .forEach((owner, processes) -> {

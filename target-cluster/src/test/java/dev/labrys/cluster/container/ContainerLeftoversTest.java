@@ -2,9 +2,9 @@ package dev.labrys.cluster.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.host.RunsToClean;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -49,12 +49,12 @@ final class ContainerLeftoversTest {
     try {
       String run = awaitRun(runner);
       assertThat(RunResources.runsOf(engine, runner.pid())).containsExactly(run);
-      assertThat(leftovers.remove(CleanupScope.ORPHANS)).noneMatch(name -> name.contains(run));
+      assertThat(leftovers.remove(RunsToClean.ORPHANS)).noneMatch(name -> name.contains(run));
 
       runner.destroyForcibly().onExit().join();
 
       assertThat(RunResources.of(engine, run)).hasSize(3);
-      assertThat(leftovers.remove(CleanupScope.ORPHANS))
+      assertThat(leftovers.remove(RunsToClean.ORPHANS))
           .contains(
               "container labrys-%s-n1".formatted(run),
               "network labrys-%s-net".formatted(run),
@@ -62,7 +62,7 @@ final class ContainerLeftoversTest {
       assertThat(RunResources.of(engine, run)).isEmpty();
     } finally {
       runner.destroyForcibly().onExit().join();
-      leftovers.remove(CleanupScope.ORPHANS);
+      leftovers.remove(RunsToClean.ORPHANS);
     }
   }
 
@@ -79,7 +79,7 @@ final class ContainerLeftoversTest {
       assertThat(RunResources.of(engine, run)).isEmpty();
     } finally {
       runner.destroyForcibly().onExit().join();
-      new ContainerLeftovers(engine).remove(CleanupScope.ORPHANS);
+      new ContainerLeftovers(engine).remove(RunsToClean.ORPHANS);
     }
   }
 
@@ -99,7 +99,7 @@ final class ContainerLeftoversTest {
     }
     engine.client().createVolumeCmd().withName("labrys-of-somebody").exec();
     try {
-      assertThat(new ContainerLeftovers(engine).remove(CleanupScope.ORPHANS))
+      assertThat(new ContainerLeftovers(engine).remove(RunsToClean.ORPHANS))
           .contains("volume " + runs.get(0).name("v"))
           .noneMatch(name -> name.contains(runs.get(1).id()) || name.contains(runs.get(2).id()));
 

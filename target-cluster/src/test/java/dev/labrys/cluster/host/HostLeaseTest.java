@@ -147,7 +147,7 @@ final class HostLeaseTest {
     lease.arm(change("fault"), shell("cat fixed"));
 
     assertThatIOException().isThrownBy(lease::close).withMessageContaining("fixed");
-    assertThat(lease.siblings().find(CleanupScope.ALL)).hasSize(1);
+    assertThat(lease.siblings().find(RunsToClean.ALL)).hasSize(1);
 
     assertThat(exists("older")).isFalse();
     Files.createFile(folder.resolve("fixed"));
@@ -160,7 +160,7 @@ final class HostLeaseTest {
         HostLease second = lease()) {
       first.acquireExclusively();
 
-      assertThat(second.siblings().find(CleanupScope.ORPHANS)).isEmpty();
+      assertThat(second.siblings().find(RunsToClean.ORPHANS)).isEmpty();
       assertThatIOException()
           .isThrownBy(second::acquireExclusively)
           .withMessageContaining("another run is using");

@@ -32,14 +32,14 @@ final class OwnerTagTest {
     OwnerTag mark = OwnerTag.of(ProcessIdentity.of(process.toHandle()), 1);
     try {
       assertThat(mark.isGone()).isFalse();
-      assertThat(mark.isIn(CleanupScope.ORPHANS)).isFalse();
-      assertThat(mark.isIn(CleanupScope.ALL)).isTrue();
+      assertThat(mark.isIn(RunsToClean.ORPHANS)).isFalse();
+      assertThat(mark.isIn(RunsToClean.ALL)).isTrue();
     } finally {
       process.destroyForcibly().onExit().join();
     }
 
     assertThat(mark.isGone()).isTrue();
-    assertThat(mark.isIn(CleanupScope.ORPHANS)).isTrue();
+    assertThat(mark.isIn(RunsToClean.ORPHANS)).isTrue();
   }
 
   @Test
@@ -57,6 +57,6 @@ final class OwnerTagTest {
     OwnerTag mark = OwnerTag.of(new ProcessIdentity("another machine", self.pid(), "then"), 1);
 
     assertThat(mark.isGone()).isFalse();
-    assertThat(mark.isIn(CleanupScope.ALL)).isFalse();
+    assertThat(mark.isIn(RunsToClean.ALL)).isFalse();
   }
 }

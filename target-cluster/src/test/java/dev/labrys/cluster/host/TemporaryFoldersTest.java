@@ -21,7 +21,7 @@ final class TemporaryFoldersTest {
         Files.createDirectories(parent.resolve("labrys-test-%s-1".formatted(gone)).resolve("in"));
     Path foreign = Files.createDirectory(parent.resolve("labrys-test-other-1"));
 
-    folders.remove(CleanupScope.ORPHANS);
+    folders.remove(RunsToClean.ORPHANS);
 
     assertThat(abandoned.getParent()).doesNotExist();
     assertThat(own).exists();

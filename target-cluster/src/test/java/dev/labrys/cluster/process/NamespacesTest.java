@@ -8,9 +8,9 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.host.RunsToClean;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,13 +93,13 @@ final class NamespacesTest {
     OwnerTag id = networkOf(runner.toHandle());
     NetworkLeftovers leftovers = new NetworkLeftovers();
     try {
-      assertThat(leftovers.find(CleanupScope.ORPHANS)).doesNotContain("network labrys-" + id);
+      assertThat(leftovers.find(RunsToClean.ORPHANS)).doesNotContain("network labrys-" + id);
     } finally {
       runner.destroyForcibly().onExit().join();
     }
 
     assertThat(remains(id)).hasSize(4);
-    assertThat(leftovers.remove(CleanupScope.ORPHANS)).contains("network labrys-" + id);
+    assertThat(leftovers.remove(RunsToClean.ORPHANS)).contains("network labrys-" + id);
     assertThat(remains(id)).isEmpty();
   }
 
@@ -140,8 +140,8 @@ final class NamespacesTest {
     }
     assertThat(remains(id)).hasSize(3);
 
-    new ProcessLeftovers().remove(CleanupScope.ORPHANS);
-    new NetworkLeftovers().remove(CleanupScope.ORPHANS);
+    new ProcessLeftovers().remove(RunsToClean.ORPHANS);
+    new NetworkLeftovers().remove(RunsToClean.ORPHANS);
 
     assertThat(remains(id)).isEmpty();
     assertThat(command.isGone()).isTrue();

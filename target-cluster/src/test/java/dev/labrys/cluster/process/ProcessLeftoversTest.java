@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.host.RunsToClean;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,11 +45,11 @@ final class ProcessLeftoversTest {
     Process remote = start(ELSEWHERE.text(), "echo; read _");
     Process foreign = start("malformed", "echo; read _");
 
-    assertThat(new ProcessLeftovers().find(CleanupScope.ALL))
+    assertThat(new ProcessLeftovers().find(RunsToClean.ALL))
         .anyMatch(names(orphan))
         .anyMatch(names(used))
         .noneMatch(names(remote).or(names(foreign)));
-    assertThat(new ProcessLeftovers().remove(CleanupScope.ORPHANS)).anyMatch(names(orphan));
+    assertThat(new ProcessLeftovers().remove(RunsToClean.ORPHANS)).anyMatch(names(orphan));
 
     assertThat(orphan.onExit()).succeedsWithin(TIMEOUT);
     assertThat(List.of(used, remote, foreign)).allMatch(Process::isAlive);
@@ -60,7 +60,7 @@ final class ProcessLeftoversTest {
     Process leader = start(GONE.text(), "env -i /bin/sh -c 'echo; exec sleep 1000' & wait");
     ProcessIdentity member = ProcessIdentity.of(leader.children().findAny().orElseThrow());
 
-    new ProcessLeftovers().remove(CleanupScope.ORPHANS);
+    new ProcessLeftovers().remove(RunsToClean.ORPHANS);
 
     assertThat(member.isGone()).isTrue();
   }

@@ -25,6 +25,6 @@ public final class LeaseWorkload implements Workload {
 
   @Override
   public Check check() {
-    return Leases::check;
+    return LeaseCheck::check;
   }
 }

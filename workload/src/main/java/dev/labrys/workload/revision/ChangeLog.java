@@ -57,7 +57,7 @@ final class ChangeLog {
           .filter(step -> step.type() == Update.Type.PUT)
           .forEach(step -> writers.put(step.argument(), update));
       if (update.succeeded() && !update.writes().isEmpty()) {
-        long revision = Revisions.revision(update.operation());
+        long revision = RevisionCheck.revision(update.operation());
         commit(
             new Commit(
                 update, revision, new Clue(update.operation(), "committed revision " + revision)));
@@ -120,7 +120,7 @@ final class ChangeLog {
                 new Clue(
                     earlier,
                     "returned revision %d before that write began"
-                        .formatted(Revisions.revision(earlier)))));
+                        .formatted(RevisionCheck.revision(earlier)))));
     for (Update.Step step : update.writes()) {
       Version version = new Version(step.name(), step.argument(), commit.revision());
       String verb = update.isUnknown() ? "saw the transaction with " : "committed ";

@@ -25,7 +25,7 @@ public final class RevisionWorkload implements Workload {
 
   @Override
   public Check check() {
-    return Revisions::check;
+    return RevisionCheck::check;
   }
 
   @Override

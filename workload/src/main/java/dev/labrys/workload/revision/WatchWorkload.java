@@ -26,7 +26,7 @@ public final class WatchWorkload implements Workload {
 
   @Override
   public Check check() {
-    return Watches::check;
+    return WatchCheck::check;
   }
 
   @Override

@@ -6,13 +6,13 @@ import dev.labrys.checker.model.MalformedCallException;
 import dev.labrys.checker.model.Models;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Conclusion;
-import dev.labrys.checker.result.Isolation;
+import dev.labrys.checker.result.FailureBarrier;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.coverage.CoverageCheck;
 import dev.labrys.checker.run.coverage.Failovers;
 import dev.labrys.checker.run.coverage.VersionCoverage;
-import dev.labrys.checker.run.crash.Crashes;
+import dev.labrys.checker.run.crash.CrashCheck;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.liveness.Liveness;
 import dev.labrys.checker.run.liveness.Trend;
@@ -55,7 +55,7 @@ public record Judgment(
   /// The checks that need nothing but the record. To add a check, add it here.
   private static final List<NamedCheck> CHECKS =
       List.of(
-          new NamedCheck("crashes", record -> Crashes.check(record.events())),
+          new NamedCheck("crashes", record -> CrashCheck.check(record.events())),
           new NamedCheck(AuditCheck.CHECKER, AuditCheck::check),
           new NamedCheck(Liveness.CHECKER, Liveness::check),
           new NamedCheck("coverage", CoverageCheck::check),
@@ -66,7 +66,8 @@ public record Judgment(
   /// A check whose failure makes the run inconclusive, and leaves the other checks alone.
   record NamedCheck(String name, Function<RunRecord, List<CheckResult>> check) {
     List<CheckResult> apply(RunRecord record) {
-      return Isolation.call(() -> check.apply(record), failure -> List.of(broken(name, failure)));
+      return FailureBarrier.call(
+          () -> check.apply(record), failure -> List.of(broken(name, failure)));
     }
   }
 
@@ -89,7 +90,7 @@ public record Judgment(
           record.replay(
               Long.MAX_VALUE, features -> new RaftCheck(record.events(), features, _ -> false));
     } catch (RuntimeException | StackOverflowError e) {
-      failures.add(broken("invariants", Isolation.describe(e)));
+      failures.add(broken("invariants", FailureBarrier.describe(e)));
     }
     return of(record, raft, checks, budget, failures);
   }
@@ -108,7 +109,7 @@ public record Judgment(
       SearchBudget budget,
       List<CheckResult> earlier) {
     List<String> remarks =
-        Isolation.call(
+        FailureBarrier.call(
             () -> remarks(record), failure -> List.of("the notes could not be shown: " + failure));
     List<CheckResult> checkResults = new ArrayList<>(earlier);
     List<RunHistory.MalformedReply> malformed = record.history().malformed();

@@ -12,21 +12,21 @@ import dev.labrys.harness.engine.spec.KnownFindings;
 import dev.labrys.harness.explain.RunText;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Hints;
-import dev.labrys.harness.search.campaign.Monitor;
 import dev.labrys.harness.search.campaign.PlannedRun;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.hunt.Hunt;
 import dev.labrys.harness.search.scenario.Scenario;
 import dev.labrys.harness.search.scenario.Scenarios;
 import dev.labrys.harness.search.scenario.Swarm;
+import dev.labrys.harness.suite.results.CampaignScope;
 import dev.labrys.harness.suite.results.Nights;
 import dev.labrys.harness.suite.results.Origin;
 import dev.labrys.harness.suite.results.PublishedResults;
-import dev.labrys.harness.suite.results.Publisher;
 import dev.labrys.harness.suite.results.Results;
 import dev.labrys.harness.suite.results.ResultsFolder;
-import dev.labrys.harness.suite.results.Scope;
+import dev.labrys.harness.suite.results.ResultsPublisher;
 import dev.labrys.harness.systemfile.Stub;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.settings.TestSettings;
@@ -80,7 +80,7 @@ public record HuntRequest(
   ///
   /// @throws InvalidInputException if the request is invalid
   /// @throws IOException if the system can't be built or started here
-  public Swarm prepare(Drivers drivers, Monitor monitor) throws IOException {
+  public Swarm prepare(Drivers drivers, ProgressMonitor monitor) throws IOException {
     ClusterPlan plan = cluster.plan(SystemUnderTest::fastestDeployment);
     if (!plan.tested().reportsProbes(plan.deployment())
         && known.stream().anyMatch(entry -> entry.finding().equals(KnownFindings.REPORTED))) {
@@ -121,9 +121,10 @@ public record HuntRequest(
     return plan.with(plan.nodes(), plan.settings().with(SimulatedSystem.COVERAGE_SETTING, "true"));
   }
 
-  private Swarm swarm(ClusterPlan plan, Drivers drivers, Monitor monitor) throws IOException {
+  private Swarm swarm(ClusterPlan plan, Drivers drivers, ProgressMonitor monitor)
+      throws IOException {
     List<Scenario> selected = scenarios.stream().map(Scenarios::named).toList();
-    Scope.logSources(plan.withFirstAlternatives(), drivers, monitor);
+    CampaignScope.logSources(plan.withFirstAlternatives(), drivers, monitor);
     KnownFindings accepted = new KnownFindings(plan.label(cluster.settings()), known).current();
     OptionalInt nodes = plan.hosts().isEmpty() ? cluster.nodes() : OptionalInt.of(plan.nodes());
     Swarm swarm = Swarm.of(plan, nodes, accepted, drivers).with(settings);
@@ -135,8 +136,8 @@ public record HuntRequest(
   ///
   /// @param swarm the result of [#prepare]
   /// @param stop ends the hunt early if it is interrupted
-  public PublishedResults perform(Swarm swarm, Drivers drivers, Monitor monitor, Deadline stop)
-      throws IOException {
+  public PublishedResults perform(
+      Swarm swarm, Drivers drivers, ProgressMonitor monitor, Deadline stop) throws IOException {
     ClusterPlan plan = swarm.cluster();
     boolean failsFast = options.contains(Option.FAIL_FAST);
     RunExecutor executor =
@@ -148,7 +149,7 @@ public record HuntRequest(
             // Otherwise, a frequent violation would end runs before they reach any other.
             .endingAtViolation(failsFast);
     Origin origin = origin(plan, drivers);
-    Scope scope = Scope.of(swarm, drivers);
+    CampaignScope scope = CampaignScope.of(swarm, drivers);
     boolean shrinks = !options.contains(Option.NO_SHRINKING) && executor.isDeterministic();
     Hunt.Shrinking shrinking =
         shrinks
@@ -156,7 +157,7 @@ public record HuntRequest(
             : Hunt.Shrinking.NONE;
     Deadline deadline = budget.start(plan.deployment(), stop);
     ResultsFolder folder = ResultsFolder.create(out, origin);
-    Publisher publisher = new Publisher(folder, origin, monitor);
+    ResultsPublisher publisher = new ResultsPublisher(folder, origin, monitor);
     try (Closeable _ = publisher.list();
         Hints hints = new Hints(drivers, PlannedRun.drawnFrom(swarm, new Seed(budget.seed())))) {
       monitor.log(
@@ -201,7 +202,8 @@ public record HuntRequest(
 
   /// Returns the page with the coverage of the library, by its summary.
   private static Map<String, Path> writeCoverage(
-      ClusterPlan plan, ResultsFolder folder, Drivers drivers, Monitor monitor) throws IOException {
+      ClusterPlan plan, ResultsFolder folder, Drivers drivers, ProgressMonitor monitor)
+      throws IOException {
     Path directory = folder.path().resolve("coverage");
     try {
       String total = drivers.of(plan).simulated().orElseThrow().writeCoverage(directory);

@@ -15,7 +15,7 @@ import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.StoryText;
 import dev.labrys.harness.report.SummaryText;
 import dev.labrys.harness.search.campaign.Deadline;
-import dev.labrys.harness.search.campaign.Monitor;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.suite.results.PublishedResults;
 import dev.labrys.harness.suite.results.TestIndex;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
@@ -55,8 +55,8 @@ import java.util.stream.Stream;
 /// one.
 @PublicApi
 public final class RaftTest {
-  private static final Monitor LOG =
-      new Monitor() {
+  private static final ProgressMonitor LOG =
+      new ProgressMonitor() {
         @Override
         public void log(String message) {
           System.err.println("labrys: " + message);

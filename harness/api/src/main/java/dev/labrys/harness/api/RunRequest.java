@@ -11,8 +11,8 @@ import dev.labrys.harness.engine.spec.HuntContext;
 import dev.labrys.harness.engine.spec.KnownFindings;
 import dev.labrys.harness.engine.spec.PlanFile;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.search.campaign.Monitor;
-import dev.labrys.harness.suite.results.Scope;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
+import dev.labrys.harness.suite.results.CampaignScope;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.harness.systemfile.settings.TestSettings;
@@ -43,7 +43,7 @@ public record RunRequest(
   /// @throws InvalidInputException if the request is invalid
   /// @throws UnsupportedOperationException if one of its faults is impossible here
   /// @throws IOException if the system can't be built, or a file can't be read
-  public Run prepare(Drivers drivers, Monitor monitor) throws IOException {
+  public Run prepare(Drivers drivers, ProgressMonitor monitor) throws IOException {
     ClusterPlan plan = cluster.plan(SystemUnderTest::defaultDeployment);
     Experiment experiment =
         withTimeForPlan(
@@ -55,7 +55,7 @@ public record RunRequest(
                 .nemesis(nemesis(plan))
                 .build(),
             monitor);
-    Scope.logSources(plan, drivers, monitor);
+    CampaignScope.logSources(plan, drivers, monitor);
     Run.check(experiment, drivers).forEach(monitor::log);
     return Run.of(experiment, RunFolder.create(out, experiment.name(), Instant.now()), drivers);
   }
@@ -107,7 +107,7 @@ public record RunRequest(
   }
 
   /// Extends the default time to fit the plan, and rejects a chosen one that does not.
-  private Experiment withTimeForPlan(Experiment experiment, Monitor monitor) {
+  private Experiment withTimeForPlan(Experiment experiment, ProgressMonitor monitor) {
     boolean hasTime = settings.find(TestSetting.TIME).isPresent();
     if (!hasTime && experiment.nemesis().demands().contains(Experiment.Demand.MINORITY_LOSS)) {
       return experiment.toBuilder().time(defaultTime(experiment)).build();

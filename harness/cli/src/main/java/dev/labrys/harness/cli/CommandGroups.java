@@ -15,7 +15,7 @@ final class CommandGroups {
               List.of("run", "hunt", "survive", "suite", "systems", "lab", "repro")),
           new Group(
               "Work with results", List.of("open", "replay", "shrink", "keep", "check", "merge")),
-          new Group("Maintain this machine", List.of("doctor", "clean", "completion")));
+          new Group("Maintain this machine", List.of("doctor", "clean")));
 
   private CommandGroups() {}
 

@@ -11,6 +11,7 @@ import picocli.CommandLine.Spec;
 /// `labrys completion`: prints a shell completion script.
 @Command(
     name = "completion",
+    hidden = true,
     header = "Print a completion script for bash and zsh.",
     footer = {"  # Enable completion in the current shell", "  source <(labrys completion)"})
 public final class CompletionCommand implements Callable<Integer> {

@@ -27,9 +27,9 @@ import dev.labrys.harness.cli.suite.SuiteCommand;
 import dev.labrys.harness.cli.suite.SuiteInitCommand;
 import dev.labrys.harness.cli.suite.SuiteRunCommand;
 import dev.labrys.harness.cli.suite.SuiteWhyCommand;
-import dev.labrys.harness.cli.terminal.Choice;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.DurationArgument;
+import dev.labrys.harness.cli.terminal.EnumArgument;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Printable;
 import dev.labrys.harness.cli.terminal.Terminal;
@@ -71,9 +71,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
     header = "Test Raft implementations for correctness under faults.",
     description = {
       "Labrys runs clients against a cluster while it injects faults. It then checks that the"
-              + " history of their requests is linearizable and that the cluster recovered, and"
-              + " explains each violation. Nodes run in a deterministic simulator, as processes or in"
-              + " containers. It also checks histories from other tools, such as Jepsen.",
+          + " history of their requests is linearizable and that the cluster recovered, and"
+          + " explains each violation. Nodes run in a deterministic simulator, as processes or in"
+          + " containers. It also checks histories from other tools, such as Jepsen.",
           "",
       "To test your own code, connect it with 'systems new', and search for bugs with 'hunt'."
               + " Then 'replay' a failing run to debug it, and 'keep' it as a regression test.",
@@ -278,7 +278,7 @@ public final class Labrys {
     command.registerConverter(Duration.class, new DurationArgument());
     for (OptionSpec option : command.getCommandSpec().options()) {
       if (option.type().isEnum()) {
-        Choice.register(command, option.type());
+        EnumArgument.register(command, option.type());
       }
     }
     UsageMessageSpec usage = command.getCommandSpec().usageMessage();

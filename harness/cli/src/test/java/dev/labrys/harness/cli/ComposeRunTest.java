@@ -8,8 +8,8 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.container.ContainerLeftovers;
 import dev.labrys.cluster.container.Engine;
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.cluster.host.RunsToClean;
 import dev.labrys.cluster.machine.KernelLinks;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.systemfile.Systems;
@@ -139,7 +139,7 @@ final class ComposeRunTest {
       assertThat(savedText())
           .doesNotContain(SECRET)
           .containsPattern("\"COMPACTION\",\"count\":[1-9]");
-      assertThat(new ContainerLeftovers(Engine.find()).find(CleanupScope.ALL)).isEmpty();
+      assertThat(new ContainerLeftovers(Engine.find()).find(RunsToClean.ALL)).isEmpty();
     } finally {
       // These fail if the run has removed them.
       ExternalCommand.run("docker", "rm", THEIRS);

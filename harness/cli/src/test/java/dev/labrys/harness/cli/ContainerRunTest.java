@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.container.ContainerLeftovers;
 import dev.labrys.cluster.container.Engine;
-import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.RunsToClean;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,6 +52,6 @@ final class ContainerRunTest {
           .hasSize(3)
           .allSatisfy(log -> assertThat(log).isNotEmptyFile());
     }
-    assertThat(new ContainerLeftovers(Engine.find()).find(CleanupScope.ALL)).isEmpty();
+    assertThat(new ContainerLeftovers(Engine.find()).find(RunsToClean.ALL)).isEmpty();
   }
 }

@@ -19,8 +19,8 @@ import dev.labrys.harness.explain.Reports;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Finding;
-import dev.labrys.harness.search.campaign.Monitor;
 import dev.labrys.harness.search.campaign.PlannedRun;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Shrinker;
 import dev.labrys.harness.search.hunt.Hunt;
@@ -134,7 +134,7 @@ final class LabTest {
     Finding found =
         new Hunt(
                 new RunExecutor(runs, Samples.DRIVERS, cluster, 1),
-                Monitor.NONE,
+                ProgressMonitor.NONE,
                 true,
                 Hunt.Shrinking.NONE)
             .perform(PlannedRun.drawnFrom(swarm, new Seed(2)).limit(100), Deadline.none())
@@ -228,7 +228,7 @@ final class LabTest {
                     result,
                     result.violations().getFirst().id(),
                     Deadline.none())
-                .shrink(Monitor.NONE)
+                .shrink(ProgressMonitor.NONE)
                 .orElseThrow()
                 .cluster()
                 .nodes())

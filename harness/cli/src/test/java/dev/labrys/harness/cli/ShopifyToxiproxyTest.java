@@ -6,8 +6,8 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.container.ContainerLeftovers;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.FreePorts;
+import dev.labrys.cluster.host.RunsToClean;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.engine.store.RunSignature;
@@ -138,7 +138,7 @@ final class ShopifyToxiproxyTest {
         .singleElement()
         .satisfies(
             run -> assertThat(RunSignature.covers(run, run.readExperiment().cluster())).isTrue());
-    assertThat(new ContainerLeftovers(engine).find(CleanupScope.ALL))
+    assertThat(new ContainerLeftovers(engine).find(RunsToClean.ALL))
         .noneMatch(name -> name.contains("toxiproxy"));
   }
 

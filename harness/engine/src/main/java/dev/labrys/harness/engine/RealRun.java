@@ -1,8 +1,8 @@
 package dev.labrys.harness.engine;
 
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.checker.run.crash.CrashCheck;
 import dev.labrys.checker.run.crash.CrashPatterns;
-import dev.labrys.checker.run.crash.Crashes;
 import dev.labrys.checker.run.raft.StatusCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
@@ -108,7 +108,7 @@ final class RealRun {
     try {
       return driver.start(folder, new Seed(experiment.seed()), FaultPlan.needs(experiment));
     } catch (StartupExitException e) {
-      if (Crashes.isUnmistakable(e.exit())) {
+      if (CrashCheck.isUnmistakable(e.exit())) {
         try (RunRecorder recorder =
             RunRecorder.toFiles(folder.files(), context.setup(), () -> 0, listener)) {
           recorder.record(new Entry.Origin(System.nanoTime(), System.currentTimeMillis()));

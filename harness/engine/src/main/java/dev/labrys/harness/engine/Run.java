@@ -14,7 +14,7 @@ import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.ExperimentFile;
 import dev.labrys.harness.engine.spec.HuntContext;
 import dev.labrys.harness.engine.spec.JsonFiles;
-import dev.labrys.harness.engine.store.Replay;
+import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.engine.store.RunSignature;
 import dev.labrys.harness.engine.store.RunnerMarker;
@@ -242,7 +242,7 @@ public final class Run {
       Files.writeString(folder.plan(), experiment.nemesis().plan().text());
     }
     RunSignature.write(folder);
-    Files.writeString(folder.reproduce(), new Replay(experiment, folder).command() + "\n");
+    Files.writeString(folder.reproduce(), new ReplayCommands(experiment, folder).command() + "\n");
   }
 
   /// The phases of a real or simulated run: load with faults, load without faults to test recovery,

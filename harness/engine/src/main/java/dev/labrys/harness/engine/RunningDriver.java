@@ -15,7 +15,7 @@ import dev.labrys.cluster.existing.ExistingCluster;
 import dev.labrys.cluster.existing.ExistingNodes;
 import dev.labrys.cluster.existing.ShellNodes;
 import dev.labrys.cluster.host.BestEffort;
-import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.RunsToClean;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.kubernetes.Pods;
 import dev.labrys.harness.engine.spec.ClusterPlan;
@@ -165,7 +165,7 @@ public record RunningDriver(ClusterPlan plan, ClusterFile file, Workspace worksp
       // The faults come first, because they may keep the cluster from answering.
       BestEffort.forEach(
           cluster.connection().leftovers(),
-          leases -> leases.remove(isForced ? CleanupScope.ALL : CleanupScope.ORPHANS, cleaned));
+          leases -> leases.remove(isForced ? RunsToClean.ALL : RunsToClean.ORPHANS, cleaned));
       if (isLockable()) {
         ClusterLock.releaseStale(
             StartedCluster.client(program, cluster, 0, Routing.LEADER), isForced);

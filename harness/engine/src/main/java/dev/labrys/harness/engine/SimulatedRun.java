@@ -2,7 +2,7 @@ package dev.labrys.harness.engine;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.Judgment;
-import dev.labrys.checker.run.crash.Crashes;
+import dev.labrys.checker.run.crash.CrashCheck;
 import dev.labrys.checker.run.excuse.Continuation;
 import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.checker.run.raft.RaftCheck;
@@ -157,7 +157,8 @@ public final class SimulatedRun {
         drivers,
         simulation ->
             simulation.observe(
-                new Canceler(() -> simulation.nowNanos() > nanos || isCanceled.getAsBoolean())));
+                new SimulationCanceler(
+                    () -> simulation.nowNanos() > nanos || isCanceled.getAsBoolean())));
   }
 
   /// Performs a simulated run to its end, to show what its violations lead to.
@@ -168,7 +169,8 @@ public final class SimulatedRun {
             .ignoringViolations();
     return run.judge(
         run.perform(
-            RunRecorder::inMemory, simulation -> simulation.observe(new Canceler(isCanceled))));
+            RunRecorder::inMemory,
+            simulation -> simulation.observe(new SimulationCanceler(isCanceled))));
   }
 
   private RunResult judge(Recorded run) {
@@ -290,7 +292,7 @@ public final class SimulatedRun {
   private void onCrash(RunRecorder recorder, int node, String reason) {
     String name = NodeId.numbered(node).name();
     recorder.record(new Entry.Panicked(name, reason));
-    Violation crash = Crashes.violation(recorder.events().all(Entry.Panicked.class).getLast());
+    Violation crash = CrashCheck.violation(recorder.events().all(Entry.Panicked.class).getLast());
     if (new Excuses(recorder.events())
             .forCrash(name, crash.timeNanos(), crash.timeNanos())
             .isEmpty()
@@ -378,7 +380,7 @@ public final class SimulatedRun {
   }
 
   private void endAtCrash(RunRecorder recorder) {
-    for (Violation crash : Crashes.certain(recorder.events())) {
+    for (Violation crash : CrashCheck.certain(recorder.events())) {
       boolean continues =
           crash.kind() == Violation.Kind.CRASH
               ? continuePast(crash, recorder)

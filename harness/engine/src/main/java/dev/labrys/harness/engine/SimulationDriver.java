@@ -59,7 +59,9 @@ public record SimulationDriver(ClusterPlan plan, Workspace workspace) implements
       throws IOException {
     return Optional.of(
         SimulatedRun.observed(
-            experiment, this, simulation -> simulation.observe(new Canceler(isCanceled))));
+            experiment,
+            this,
+            simulation -> simulation.observe(new SimulationCanceler(isCanceled))));
   }
 
   private SimulatedSystem system() {

@@ -1,6 +1,6 @@
 package dev.labrys.harness.explain;
 
-import dev.labrys.checker.result.Isolation;
+import dev.labrys.checker.result.FailureBarrier;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.Judgment;
 import dev.labrys.checker.run.audit.AuditCheck;
@@ -15,7 +15,7 @@ import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.ExperimentFile;
 import dev.labrys.harness.engine.spec.JsonFiles;
 import dev.labrys.harness.engine.spec.SourcePaths;
-import dev.labrys.harness.engine.store.Replay;
+import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.explain.story.FaultSentences;
 import dev.labrys.harness.explain.story.SourceLines;
@@ -81,7 +81,7 @@ public final class ReportWriter {
     List<String> failures = new ArrayList<>();
     RunReport judged =
         new RunReport(
-            run(new Replay(experiment, folder), stored.cluster().systemName(), events),
+            run(new ReplayCommands(experiment, folder), stored.cluster().systemName(), events),
             check.conclusion(),
             check.checkResults(),
             record.history().whole(),
@@ -123,7 +123,7 @@ public final class ReportWriter {
   /// Computes a part of the report that only presents the run. The verdict does not depend on it,
   /// and must survive its failure.
   private static <T> T present(String name, Supplier<T> part, T fallback, List<String> failures) {
-    return Isolation.call(
+    return FailureBarrier.call(
         part,
         failure -> {
           failures.add("%s could not be shown: %s".formatted(name, failure));
@@ -181,7 +181,7 @@ public final class ReportWriter {
         .toList();
   }
 
-  private static RunReport.Header run(Replay replay, String system, RunEvents events) {
+  private static RunReport.Header run(ReplayCommands replay, String system, RunEvents events) {
     Experiment experiment = replay.experiment();
     RunFolder folder = replay.folder();
     String faults = String.join(", ", experiment.nemesis().plan().faultsByName().keySet());

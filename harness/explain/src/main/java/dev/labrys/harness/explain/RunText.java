@@ -4,11 +4,11 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.coverage.Failovers;
-import dev.labrys.checker.run.crash.Crashes;
+import dev.labrys.checker.run.crash.CrashCheck;
 import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.checker.run.liveness.Liveness;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.harness.engine.store.Replay;
+import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.report.Latencies;
 import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.RunReport;
@@ -62,12 +62,12 @@ public final class RunText {
       text.addDetails();
     }
     out.command("report", folder.resolve("report.html").toString());
-    List<String> options = Replay.clusterOptions(experiment);
+    List<String> options = ReplayCommands.clusterOptions(experiment);
     if (report.conclusion().status() != Status.VALID || style.isVerbose()) {
-      out.command("replay", Replay.command("replay", folder, options));
+      out.command("replay", ReplayCommands.command("replay", folder, options));
     }
     if (story.isPresent() && !experiment.isShrunk()) {
-      out.command("shrink", Replay.command("shrink", folder, options));
+      out.command("shrink", ReplayCommands.command("shrink", folder, options));
     }
     return out;
   }
@@ -235,7 +235,7 @@ public final class RunText {
   private void addDetails() {
     report.faults().stream()
         .filter(RunText::isSkipped)
-        .map(fault -> fault.text() + ": " + Crashes.toSingleLine(fault.reason()))
+        .map(fault -> fault.text() + ": " + CrashCheck.toSingleLine(fault.reason()))
         .distinct()
         .forEach(text -> out.field("skipped", text));
     for (Latencies.FunctionStats each : report.latencies().functions()) {

@@ -9,7 +9,7 @@ import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.RunsToClean;
 import dev.labrys.cluster.machine.KernelLinks;
 import dev.labrys.cluster.machine.MachineConditions;
 import dev.labrys.cluster.process.ProcessLeftovers;
@@ -233,7 +233,7 @@ final class ProcessRunTest {
 
       requireHealed(report);
       assertThat(made.readExperiment().cluster().links().text()).isEqualTo(server.url().toString());
-      assertThat(new ProxyLeftovers(links.api()).find(CleanupScope.ALL)).isEmpty();
+      assertThat(new ProxyLeftovers(links.api()).find(RunsToClean.ALL)).isEmpty();
     }
     nothingIsLeft();
   }
@@ -289,8 +289,8 @@ final class ProcessRunTest {
       judgeKilled(links);
       ProxyLeftovers proxies = new ProxyLeftovers(links.api());
       // Two links for each pair of the three nodes, and one to each node for clients.
-      assertThat(proxies.remove(CleanupScope.ORPHANS)).hasSize(9);
-      assertThat(proxies.find(CleanupScope.ALL)).isEmpty();
+      assertThat(proxies.remove(RunsToClean.ORPHANS)).hasSize(9);
+      assertThat(proxies.find(RunsToClean.ALL)).isEmpty();
     }
   }
 
@@ -322,7 +322,7 @@ final class ProcessRunTest {
         .filteredOn(each -> each.checker().equals("host"))
         .extracting(CheckResult::status)
         .containsExactly(Status.VALID);
-    new ProcessLeftovers().remove(CleanupScope.ORPHANS);
+    new ProcessLeftovers().remove(RunsToClean.ORPHANS);
     nothingIsLeft();
   }
 

@@ -34,14 +34,14 @@ final class ChartData {
   private final JsonArrays arrays;
   private final RunReport report;
   private final TimeAxis clock;
-  private final Buckets buckets;
+  private final TimeBuckets buckets;
 
   private ChartData(JsonGenerator json, RunReport report) {
     this.json = json;
     this.arrays = new JsonArrays(json);
     this.report = report;
     this.clock = TimeAxis.of(report);
-    this.buckets = Buckets.of(clock);
+    this.buckets = TimeBuckets.of(clock);
   }
 
   static void write(JsonGenerator json, RunReport report) {

@@ -13,13 +13,13 @@ import dev.labrys.harness.search.campaign.Campaign;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.FindingSaver;
-import dev.labrys.harness.search.campaign.Monitor;
 import dev.labrys.harness.search.campaign.PlannedRun;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.scenario.Swarm;
+import dev.labrys.harness.suite.results.CampaignScope;
 import dev.labrys.harness.suite.results.Part;
-import dev.labrys.harness.suite.results.Scope;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.nemesis.Plan;
@@ -46,7 +46,7 @@ final class CellCampaign {
   private final Duration time;
   private final KnownFindings known;
   private final RunExecutor executor;
-  private final Monitor monitor;
+  private final ProgressMonitor monitor;
   private final Campaign campaign;
   private final FindingSaver saved;
   private final Seed seed;
@@ -63,7 +63,7 @@ final class CellCampaign {
       Seed night,
       Optional<Part> before,
       RunExecutor executor,
-      Monitor monitor)
+      ProgressMonitor monitor)
       throws IOException {
     Tally earlier = before.map(Part::tally).orElse(Tally.EMPTY);
     this.sample = before.flatMap(Part::sample);
@@ -79,7 +79,7 @@ final class CellCampaign {
     this.monitor = monitor;
 
     this.seed = new Seed(night.stream(cell.label() + " after " + earlier.runs()).nextLong());
-    Scope scope = Scope.of(executor, List.of());
+    CampaignScope scope = CampaignScope.of(executor, List.of());
     Tally tally = earlier;
     try {
       scope = prepareStreams();
@@ -99,15 +99,15 @@ final class CellCampaign {
         new Part(suite.cells().indexOf(cell) + 1, cell.label(), cell.goal(), scope, tally);
   }
 
-  private Scope prepareStreams() throws IOException {
-    Scope scope = Scope.of(executor, List.of());
+  private CampaignScope prepareStreams() throws IOException {
+    CampaignScope scope = CampaignScope.of(executor, List.of());
     for (Cell.Mix mix : cell.mixes()) {
       if (mix.equals(Cell.Mix.HUNT)) {
         Swarm swarm =
             Swarm.of(cell.cluster(), OptionalInt.of(cluster.nodes()), known, executor.drivers())
                 .with(cell.testSettings());
         streams.add(PlannedRun.drawnFrom(swarm, seed).iterator());
-        scope = Scope.of(swarm, executor.drivers());
+        scope = CampaignScope.of(swarm, executor.drivers());
       } else {
         Experiment plan = experiment(mix);
         Stream<String> skipped =
@@ -115,7 +115,8 @@ final class CellCampaign {
                 .map(text -> cell.label().system() + ": " + text);
         streams.add(PlannedRun.withNewSeeds(List.of(plan), seed, plan.name(), 1).iterator());
 
-        scope = Scope.of(executor, Stream.concat(cell.caveats().stream(), skipped).toList());
+        scope =
+            CampaignScope.of(executor, Stream.concat(cell.caveats().stream(), skipped).toList());
       }
     }
     return scope;

@@ -4,16 +4,16 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.harness.engine.Drivers;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Finding;
-import dev.labrys.harness.search.campaign.Monitor;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Shard;
 import dev.labrys.harness.suite.results.Night;
 import dev.labrys.harness.suite.results.Nights;
 import dev.labrys.harness.suite.results.Origin;
 import dev.labrys.harness.suite.results.Part;
-import dev.labrys.harness.suite.results.Publisher;
 import dev.labrys.harness.suite.results.Results;
 import dev.labrys.harness.suite.results.ResultsFolder;
+import dev.labrys.harness.suite.results.ResultsPublisher;
 import dev.labrys.history.Seed;
 import java.io.Closeable;
 import java.io.IOException;
@@ -36,8 +36,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /// One night of a suite: a campaign for each combination. It reruns the findings of earlier nights,
-/// and then lets the campaigns take [Turns]. The results are saved as they arrive, so a night that
-/// is killed leaves a report, and can be resumed.
+/// and then lets the campaigns take [CellScheduler]. The results are saved as they arrive, so a
+/// night that is killed leaves a report, and can be resumed.
 public final class NightRunner {
   /// Results that change no verdict and add no finding are saved at most this often.
   private static final long SAVE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -47,7 +47,7 @@ public final class NightRunner {
 
   private final Origin origin;
   private final Options options;
-  private final Publisher monitor;
+  private final ResultsPublisher monitor;
   private final ResultsFolder folder;
   private final Night night;
   private final Nights earlier;
@@ -80,7 +80,8 @@ public final class NightRunner {
   /// @throws InvalidInputException if the configuration of a system is invalid
   /// @throws UnsupportedOperationException if a fault is not supported
   /// @throws dev.labrys.cluster.SystemMissingException if a system is not installed
-  public NightRunner(Suite suite, Options options, Seed seed, Drivers drivers, Monitor monitor)
+  public NightRunner(
+      Suite suite, Options options, Seed seed, Drivers drivers, ProgressMonitor monitor)
       throws IOException {
     this.origin = suite.origin();
     this.options = options;
@@ -104,7 +105,7 @@ public final class NightRunner {
             .orElseGet(() -> new Night(suite.file().toString(), Instant.now().toEpochMilli(), 0));
     this.folder =
         resumed.isPresent() ? resumed.get().folder() : ResultsFolder.create(options.out(), origin);
-    this.monitor = new Publisher(folder, origin, monitor);
+    this.monitor = new ResultsPublisher(folder, origin, monitor);
     try {
       for (Cell cell : cells) {
 
@@ -134,7 +135,7 @@ public final class NightRunner {
 
   private static Optional<Nights.Stored> interrupted(Origin origin, Options options)
       throws IOException {
-    return Nights.read(options.out(), origin.name(), Monitor.NONE).all().reversed().stream()
+    return Nights.read(options.out(), origin.name(), ProgressMonitor.NONE).all().reversed().stream()
         .findFirst()
         .filter(last -> {
           Results results = last.results();
@@ -195,13 +196,13 @@ public final class NightRunner {
           run.rerun(finding, reruns, found -> save(run, found, deadline));
         }
       }
-      takeTurns(new Turns(runs, earlier, options.budget().isPresent()), deadline);
+      takeTurns(new CellScheduler(runs, earlier, options.budget().isPresent()), deadline);
       runs.forEach(CellCampaign::finish);
       return results(!deadline.isInterrupted());
     }
   }
 
-  public Publisher publisher() {
+  public ResultsPublisher publisher() {
     return monitor;
   }
 
@@ -213,7 +214,7 @@ public final class NightRunner {
             CheckResult.count(parts.size(), "combination"));
   }
 
-  private void takeTurns(Turns turns, Deadline deadline) throws IOException {
+  private void takeTurns(CellScheduler turns, Deadline deadline) throws IOException {
     List<Future<?>> workers = new ArrayList<>();
     try (ExecutorService threads =
         Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("suite-", 0).factory())) {
@@ -229,9 +230,9 @@ public final class NightRunner {
     }
   }
 
-  private void work(Turns turns, Deadline deadline) {
+  private void work(CellScheduler turns, Deadline deadline) {
     try {
-      for (Optional<Turns.Turn> turn = turns.start(deadline);
+      for (Optional<CellScheduler.Turn> turn = turns.start(deadline);
           turn.isPresent();
           turn = turns.start(deadline)) {
         take(turn.get(), deadline);
@@ -246,7 +247,7 @@ public final class NightRunner {
     }
   }
 
-  private void take(Turns.Turn turn, Deadline deadline) throws IOException {
+  private void take(CellScheduler.Turn turn, Deadline deadline) throws IOException {
     CellCampaign run = turn.run();
     String before = run.part().outcome();
     List<Finding> found = new ArrayList<>();

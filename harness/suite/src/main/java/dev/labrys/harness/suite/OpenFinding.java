@@ -8,7 +8,7 @@ import dev.labrys.harness.engine.spec.HuntContext;
 import dev.labrys.harness.engine.spec.KnownFindings;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.search.campaign.Finding;
-import dev.labrys.harness.search.campaign.Monitor;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.suite.results.Nights;
 import dev.labrys.harness.suite.results.Part;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import java.util.Set;
 record OpenFinding(String id, Experiment plan, Optional<Experiment> original) {
 
   /// Returns the findings that were last saved in a combination, if their runs still exist.
-  static List<OpenFinding> in(Cell cell, Nights nights, Monitor monitor) {
+  static List<OpenFinding> in(Cell cell, Nights nights, ProgressMonitor monitor) {
     List<OpenFinding> open = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     for (Nights.Stored night : nights.all().reversed()) {
@@ -43,7 +43,7 @@ record OpenFinding(String id, Experiment plan, Optional<Experiment> original) {
     return open;
   }
 
-  private static Optional<OpenFinding> read(String id, RunFolder run, Monitor monitor) {
+  private static Optional<OpenFinding> read(String id, RunFolder run, ProgressMonitor monitor) {
     try {
       Experiment plan = run.readExperiment();
       return Optional.of(new OpenFinding(id, plan, Retest.original(plan, run.readOthers())));

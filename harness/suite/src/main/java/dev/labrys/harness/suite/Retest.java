@@ -7,15 +7,15 @@ import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.Goal;
-import dev.labrys.harness.search.campaign.Monitor;
 import dev.labrys.harness.search.campaign.PlannedRun;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunCategory;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.hunt.Hunt;
+import dev.labrys.harness.suite.results.CampaignScope;
 import dev.labrys.harness.suite.results.Origin;
 import dev.labrys.harness.suite.results.Results;
-import dev.labrys.harness.suite.results.Scope;
 import dev.labrys.history.Seed;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ public record Retest(
     return others.stream().filter(other -> run.isShrunk() && !other.isShrunk()).findFirst();
   }
 
-  public Results perform(RunExecutor executor, Deadline deadline, Monitor monitor)
+  public Results perform(RunExecutor executor, Deadline deadline, ProgressMonitor monitor)
       throws IOException {
     Stream<PlannedRun> runs =
         Stream.concat(
@@ -90,7 +90,7 @@ public record Retest(
     }
 
     return Results.of(
-        origin(), Optional.empty(), Scope.of(executor, notes(tally)), tally, deadline);
+        origin(), Optional.empty(), CampaignScope.of(executor, notes(tally)), tally, deadline);
   }
 
   public Origin origin() {

@@ -9,7 +9,7 @@ import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.RunStore;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Deadline;
-import dev.labrys.harness.search.campaign.Monitor;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunCategory;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Survival;
@@ -51,7 +51,8 @@ final class NightRunnerTest {
 
   @TempDir private Path out;
 
-  private NightRunner night(String text, Optional<Duration> budget, int parallel, Monitor monitor)
+  private NightRunner night(
+      String text, Optional<Duration> budget, int parallel, ProgressMonitor monitor)
       throws IOException {
     return new NightRunner(
         Suite.parse(out.resolve("sample.yaml"), text),
@@ -64,7 +65,7 @@ final class NightRunnerTest {
   @Test
   void nightWithoutTimeDoesNotPass() throws IOException {
     Results results =
-        night(TEXT, Optional.of(Duration.ZERO), 1, Monitor.NONE).perform(Deadline.none());
+        night(TEXT, Optional.of(Duration.ZERO), 1, ProgressMonitor.NONE).perform(Deadline.none());
 
     assertThat(results.status()).isEqualTo(Status.VACUOUS);
   }
@@ -74,7 +75,8 @@ final class NightRunnerTest {
     String text =
         TEXT.replaceAll("faults: .*", "faults: ['pause:target=one,interval=1s,duration=1ms']");
 
-    Results results = night(text, Optional.empty(), 1, Monitor.NONE).perform(Deadline.none());
+    Results results =
+        night(text, Optional.empty(), 1, ProgressMonitor.NONE).perform(Deadline.none());
 
     assertThat(results.total().runs(RunCategory.VACUOUS)).isZero();
     assertThat(results.verdict()).isEqualTo(CampaignOutcome.PASS);
@@ -86,7 +88,7 @@ final class NightRunnerTest {
         TEXT.replaceAll("faults: .*", "availability: no\nfaults: [leader-disk-stall, bridge]");
     String system = "{system: labrys-raft, set: {check-quorum: false}}";
     NightRunner first =
-        night(text.replace("labrys-raft", system), Optional.empty(), 1, Monitor.NONE);
+        night(text.replace("labrys-raft", system), Optional.empty(), 1, ProgressMonitor.NONE);
 
     Results results = first.perform(Deadline.none());
 
@@ -98,15 +100,18 @@ final class NightRunnerTest {
                 .allMatch(Survival::wasDown)
                 .isNotEmpty());
     String limited = text.replace("labrys-raft", system) + "max-outage: {leader-disk-stall: 3s}";
-    assertThat(night(limited, Optional.empty(), 1, Monitor.NONE).perform(Deadline.none()).status())
+    assertThat(
+            night(limited, Optional.empty(), 1, ProgressMonitor.NONE)
+                .perform(Deadline.none())
+                .status())
         .isEqualTo(Status.INVALID);
   }
 
   @Test
   void resumesAnInterruptedNight() throws IOException {
     Deadline deadline = Deadline.none();
-    Monitor interrupter =
-        new Monitor() {
+    ProgressMonitor interrupter =
+        new ProgressMonitor() {
           @Override
           public void log(String message) {
             deadline.interrupt();
@@ -115,7 +120,7 @@ final class NightRunnerTest {
     NightRunner first = night(TEXT, Optional.empty(), 1, interrupter);
 
     Results interrupted = first.perform(deadline);
-    NightRunner second = night(TEXT, Optional.empty(), 2, Monitor.NONE);
+    NightRunner second = night(TEXT, Optional.empty(), 2, ProgressMonitor.NONE);
     Results resumed = second.perform(Deadline.none());
 
     assertThat(interrupted.status()).isEqualTo(Status.INCONCLUSIVE);
@@ -127,7 +132,7 @@ final class NightRunnerTest {
 
   @Test
   void resultsThatCannotBeSavedAreAnError() throws IOException {
-    NightRunner night = night(TEXT, Optional.empty(), 1, Monitor.NONE);
+    NightRunner night = night(TEXT, Optional.empty(), 1, ProgressMonitor.NONE);
     Files.createDirectories(night.folder().path().resolve(Results.FILE).resolve("obstacle"));
 
     assertThatThrownBy(() -> night.perform(Deadline.none())).isInstanceOf(IOException.class);
@@ -136,8 +141,8 @@ final class NightRunnerTest {
   @Test
   void nightKeepsItsVerdictIfItsResultsCanNoLongerBeSaved() throws IOException {
     List<Path> results = new ArrayList<>();
-    Monitor saboteur =
-        new Monitor() {
+    ProgressMonitor saboteur =
+        new ProgressMonitor() {
           @Override
           public void log(String message) {
             File file = results.getFirst().toFile();
@@ -165,7 +170,7 @@ final class NightRunnerTest {
             new Seed(1),
             Optional.empty(),
             new RunExecutor(out, Samples.DRIVERS, cell.cluster(), 1),
-            Monitor.NONE);
+            ProgressMonitor.NONE);
     Callable<Void> turn =
         () -> {
           run.perform(0, Deadline.none(), finding -> run.save(finding, Deadline.none()));
@@ -192,7 +197,10 @@ final class NightRunnerTest {
             "labrys-raft",
             "{system: labrys-raft, set: {mutant: applies-twice}, expect: %s}".formatted(expected));
 
-    assertThat(night(text, Optional.empty(), 1, Monitor.NONE).perform(Deadline.none()).status())
+    assertThat(
+            night(text, Optional.empty(), 1, ProgressMonitor.NONE)
+                .perform(Deadline.none())
+                .status())
         .isEqualTo(status);
   }
 }

@@ -6,8 +6,8 @@ import dev.labrys.cluster.host.BuildCache;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.watch.LogTail;
+import dev.labrys.harness.systemfile.artifacts.BuildCommands;
 import dev.labrys.harness.systemfile.artifacts.BuildMode;
-import dev.labrys.harness.systemfile.artifacts.Commands;
 import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.harness.systemfile.artifacts.MavenLibraries;
 import dev.labrys.harness.systemfile.artifacts.Memo;
@@ -92,7 +92,7 @@ final class Builds implements AutoCloseable {
 
   /// Returns the values of the settings and of the cluster-wide placeholders. The first call builds
   /// the system.
-  Map<String, List<String>> get(Recipe system, Settings settings) throws IOException {
+  Map<String, List<String>> get(NodeRecipe system, Settings settings) throws IOException {
     Settings used =
         settings.filter((name, _) ->
             system.preparation().uses(name)
@@ -110,7 +110,7 @@ final class Builds implements AutoCloseable {
   }
 
   /// Returns the known bugs whose patches did not apply to the library.
-  List<String> rejectedPatches(Recipe system, Settings settings) throws IOException {
+  List<String> rejectedPatches(NodeRecipe system, Settings settings) throws IOException {
     return system.fixesForNodes(settings).isPresent()
         ? Files.readAllLines(
             Path.of(Template.fillText("{build}/rejected-patches.txt", get(system, settings))))
@@ -128,7 +128,7 @@ final class Builds implements AutoCloseable {
 
   /// Returns the program of the release that `values` select. A release never changes, so it is
   /// installed again only if the command or one of its scripts does.
-  Path install(Recipe system, Map<String, List<String>> values) throws IOException {
+  Path install(NodeRecipe system, Map<String, List<String>> values) throws IOException {
     List<String> command = system.operator().install().orElseThrow().fill(values);
     String program = system.operator().program().orElseThrow();
     String purpose =
@@ -137,7 +137,7 @@ final class Builds implements AutoCloseable {
     Path binary = Path.of("bin", program);
     BuildCache.Task install =
         empty -> {
-          Commands.run(purpose, command, empty);
+          BuildCommands.run(purpose, command, empty);
           if (!Files.isExecutable(empty.resolve(binary))) {
             throw new SystemMissingException("%s did not create %s".formatted(purpose, binary));
           }
@@ -192,7 +192,7 @@ final class Builds implements AutoCloseable {
   }
 
   private Map<String, List<String>> build(
-      Recipe system, Map<String, List<String>> settings, boolean isPatched) throws IOException {
+      NodeRecipe system, Map<String, List<String>> settings, boolean isPatched) throws IOException {
     vendorSdk(system);
     BuildCache cache = BuildCache.ofUser();
     Map<String, List<String>> values = inputs(system, settings, cache);
@@ -247,7 +247,7 @@ final class Builds implements AutoCloseable {
   }
 
   /// Updates a system's copy of its SDK, if it has one, and returns its directory.
-  static Optional<Path> vendorSdk(Recipe system) throws IOException {
+  static Optional<Path> vendorSdk(NodeRecipe system) throws IOException {
     Optional<VendoredSdk> sdk = system.preparation().sdk();
     if (sdk.isEmpty()) {
       return Optional.empty();
@@ -272,7 +272,8 @@ final class Builds implements AutoCloseable {
   /// Returns a command whose library reports the code that it runs, if this is a build for that.
   /// The library consists of the folders on the class path, the jars that the build has produced,
   /// and those that the system file lists, except loggers.
-  JavaCommand instrument(JavaCommand program, Recipe system, Settings settings) throws IOException {
+  JavaCommand instrument(JavaCommand program, NodeRecipe system, Settings settings)
+      throws IOException {
     if (!(mode instanceof BuildMode.Profile)) {
       return program;
     }
@@ -336,7 +337,7 @@ final class Builds implements AutoCloseable {
             "stub",
             fingerprint(List.of(sources)),
             empty ->
-                Commands.run(
+                BuildCommands.run(
                     "the build of the stub",
                     List.of("sh", sources.resolve("build.sh").toString()),
                     empty));
@@ -370,7 +371,7 @@ final class Builds implements AutoCloseable {
 
   /// Extracts the bundled sources, downloads libraries, and returns the placeholders for them.
   private static Map<String, List<String>> inputs(
-      Recipe system, Map<String, List<String>> settings, BuildCache cache) throws IOException {
+      NodeRecipe system, Map<String, List<String>> settings, BuildCache cache) throws IOException {
     Path bundled = bundled(cache);
     String here = String.valueOf(bundled.resolve(system.file()).getParent());
     Map<String, List<String>> values = new TreeMap<>(settings);
@@ -400,7 +401,8 @@ final class Builds implements AutoCloseable {
     return values;
   }
 
-  private void run(Recipe system, Map<String, List<String>> inputs, Path folder, BuildCache cache)
+  private void run(
+      NodeRecipe system, Map<String, List<String>> inputs, Path folder, BuildCache cache)
       throws IOException {
     Optional<Template> command = system.preparation().build();
     if (command.isEmpty()) {
@@ -414,7 +416,7 @@ final class Builds implements AutoCloseable {
           Map<String, List<String>> values = new HashMap<>(inputs);
           values.put("build", List.of(folder.toString()));
           values.put("cache", List.of(kept.toString()));
-          Commands.run(purpose, command.get().fill(values), folder, mode.buildVariables());
+          BuildCommands.run(purpose, command.get().fill(values), folder, mode.buildVariables());
         };
     if (command.get().has("cache")) {
       cache.update("cache", system.file().toString(), build);

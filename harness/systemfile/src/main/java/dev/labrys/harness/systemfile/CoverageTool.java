@@ -2,7 +2,7 @@ package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
-import dev.labrys.harness.systemfile.artifacts.Commands;
+import dev.labrys.harness.systemfile.artifacts.BuildCommands;
 import dev.labrys.simulator.api.SimulatedSystem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ record CoverageTool(List<Template> libraries, Template report) {
     Map<String, List<String>> values = new HashMap<>(placeholders);
     values.put("report", List.of(Files.createDirectories(folder).toAbsolutePath().toString()));
     Path build = Path.of(Objects.requireNonNull(values.get("build")).getFirst());
-    String output = Commands.run("the coverage report", report.fill(values), build);
+    String output = BuildCommands.run("the coverage report", report.fill(values), build);
     return output.substring(output.lastIndexOf('\n') + 1).strip();
   }
 }

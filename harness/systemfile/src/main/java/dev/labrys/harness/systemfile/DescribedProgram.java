@@ -64,7 +64,7 @@ final class DescribedProgram
   private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration PREFIX_TIMEOUT = Duration.ofSeconds(15);
 
-  private final Recipe file;
+  private final NodeRecipe file;
   private final Builds builds;
   private final Launcher launcher;
   private final Runbook runbook;
@@ -141,7 +141,7 @@ final class DescribedProgram
 
   @Override
   public boolean needsCommonAddresses() {
-    return file.addresses() == Recipe.Addresses.COMMON;
+    return file.addresses() == NodeRecipe.Addresses.COMMON;
   }
 
   /// Returns the values of the cluster-wide placeholders. The first call downloads libraries and
@@ -187,7 +187,7 @@ final class DescribedProgram
 
   private Map<String, String> variables(NodeSetup setup) {
     Map<String, String> variables = new TreeMap<>();
-    if (file.addresses() == Recipe.Addresses.HTTP_PROXY) {
+    if (file.addresses() == NodeRecipe.Addresses.HTTP_PROXY) {
       variables.putAll(proxies.environment(setup));
     }
     file.fixesForNodes(system.options())

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 ///
 /// @param perNode the settings that may have a value for each node
 record DescribedSimulation(
-    Recipe file,
+    NodeRecipe file,
     Settings values,
     List<String> perNode,
     Builds builds,

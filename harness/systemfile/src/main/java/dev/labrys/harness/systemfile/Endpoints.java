@@ -35,7 +35,7 @@ final class Endpoints implements Closeable {
   /// longer than a status request may.
   private static final Duration MIN_COMMAND_TIMEOUT = Duration.ofSeconds(2);
 
-  private final Recipe file;
+  private final NodeRecipe file;
   private final SystemSettings system;
   private final HttpTranslator http;
   private final Dialer dialer;
@@ -44,7 +44,7 @@ final class Endpoints implements Closeable {
   /// Reused for status requests, because many servers start a thread for each connection.
   private final Map<NodeId, LineConnection> idleConnections = new ConcurrentHashMap<>();
 
-  Endpoints(Recipe file, SystemSettings system, Dialer transport) {
+  Endpoints(NodeRecipe file, SystemSettings system, Dialer transport) {
     this.file = file;
     this.system = system;
     boolean speaksHttp =

@@ -44,7 +44,7 @@ public enum Field {
       "A one-line summary, which `labrys systems` shows for built-in systems."),
   DRIVER(
       "driver",
-      STRING.among(Recipe.DriverName.class).orElse("binary"),
+      STRING.among(NodeRecipe.DriverName.class).orElse("binary"),
       "How the simulator runs the nodes. `binary`: `start`, on [a simulated"
           + " Linux](../how-to/binaries.md). `jvm`: `start`, on [a patched"
           + " JDK](../how-to/java-servers.md). `adapter`: `simulate`. `built-in`: the class of"
@@ -186,7 +186,7 @@ public enum Field {
       "The text for each node in `{others}` and `{all}`."),
   ADDRESSES(
       "addresses",
-      STRING.among(Recipe.Addresses.class).orElse("per-link"),
+      STRING.among(NodeRecipe.Addresses.class).orElse("per-link"),
       "`per-link`: each node dials a peer at a different address, that of the link's proxy."
           + " `common`: all use the same host name, as libraries that replicate addresses need;"
           + " listen on exactly `{peer}`. It requires Linux, and for processes root or user"

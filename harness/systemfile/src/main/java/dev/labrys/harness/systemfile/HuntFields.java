@@ -47,7 +47,7 @@ record HuntFields(
     List<VariedSetting> varied =
         file.optional(Field.VARY.key(), yaml -> values(yaml, settings)).orElse(List.of());
     List<VariedSetting> simulated = new ArrayList<>();
-    VariedSetting disk = SimulatedServers.FILE_SYSTEM;
+    VariedSetting disk = SimulatedServerSystem.FILE_SYSTEM;
     if (simulatesServers && varied.stream().noneMatch(each -> each.name().equals(disk.name()))) {
       simulated.add(disk);
     }

@@ -11,7 +11,7 @@ import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.harness.systemfile.access.HttpProxies;
-import dev.labrys.harness.systemfile.artifacts.Commands;
+import dev.labrys.harness.systemfile.artifacts.BuildCommands;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 ///
 /// @param settings the values of all settings
 /// @param image the image from which the programs of the nodes come; empty if there is none
-record Launcher(Recipe file, Builds builds, Settings settings, String image) {
+record Launcher(NodeRecipe file, Builds builds, Settings settings, String image) {
   static final String PROGRAM = "program";
 
   Releases releases() {
@@ -177,7 +177,7 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
 
   /// Returns the address at which the node of `setup` reaches `node`.
   Address dial(NodeSetup setup, NodeId node) {
-    if (file.addresses() == Recipe.Addresses.HTTP_PROXY) {
+    if (file.addresses() == NodeRecipe.Addresses.HTTP_PROXY) {
       return HttpProxies.address(setup, node);
     }
     return node.equals(setup.node()) ? setup.listen(Program.PEER_PORT) : setup.peer(node);
@@ -225,7 +225,7 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
       boolean isFirst,
       List<String> arguments,
       Map<String, String> variables) {
-    Recipe role = file.of(node);
+    NodeRecipe role = file.of(node);
     ServerFields.Start start = isFirst ? role.server().firstNode() : role.server().otherNodes();
     List<String> unset = unset();
     SortedMap<String, String> environment = new TreeMap<>(variables);
@@ -277,7 +277,7 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
     for (Release release : releases().all()) {
       Map<String, List<String>> own = values(release);
       List<String> programs = new ArrayList<>(own.getOrDefault(PROGRAM, List.of()));
-      for (Recipe role : file.variants()) {
+      for (NodeRecipe role : file.variants()) {
         String first = role.start().orElseThrow().fill(own).getFirst();
         if (first.startsWith("/") && !first.matches("(/usr)?/s?bin/.*")) {
           programs.add(first);
@@ -303,7 +303,7 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
     if (image.isEmpty()) {
       for (Release release : releases().all()) {
         Map<String, List<String>> own = values(release);
-        for (Recipe role : file.variants()) {
+        for (NodeRecipe role : file.variants()) {
           paths.addAll(
               file.preparation().installations(role.start().orElseThrow().fill(own).getFirst()));
         }
@@ -343,7 +343,7 @@ record Launcher(Recipe file, Builds builds, Settings settings, String image) {
         .map(command -> {
           try {
             String output =
-                Commands.run(
+                BuildCommands.run(
                     "the version command",
                     command.fill(values(release)),
                     Path.of("").toAbsolutePath());

@@ -4,7 +4,7 @@ import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
-import dev.labrys.harness.systemfile.artifacts.Commands;
+import dev.labrys.harness.systemfile.artifacts.BuildCommands;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
@@ -100,13 +100,13 @@ record Library(String name, List<String> minorVersions, String defaultVersion) {
   static String revision(String directory) {
     try {
       // This fails if the directory merely lies within some other checkout.
-      Commands.run(
+      BuildCommands.run(
           "git",
           List.of("git", "-c", "core.fsmonitor=false", "ls-files", "--error-unmatch", "."),
           Path.of(directory));
       List<String> command =
           List.of("git", "-c", "core.fsmonitor=false", "describe", "--tags", "--always", "--dirty");
-      return "working tree at " + Commands.run("git", command, Path.of(directory));
+      return "working tree at " + BuildCommands.run("git", command, Path.of(directory));
     } catch (IOException | SystemMissingException _) {
       return "working tree";
     }

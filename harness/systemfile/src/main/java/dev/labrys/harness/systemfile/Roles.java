@@ -46,7 +46,7 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
   /// A kind of node.
   ///
   /// @param recipe the system as it would be if all nodes had this role
-  record Role(String name, List<NodeId> nodes, boolean servesClients, Recipe recipe) {}
+  record Role(String name, List<NodeId> nodes, boolean servesClients, NodeRecipe recipe) {}
 
   /// Returns the fields of each role: those of the file, unless the role has its own. Each role
   /// gets the ports of all, because its nodes may dial any.
@@ -83,7 +83,7 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
   }
 
   /// Parses the fields of a file, given a parser for those of each [expanded][#expand] role.
-  static Roles parse(YamlFields file, Function<YamlFields, Recipe> parser) {
+  static Roles parse(YamlFields file, Function<YamlFields, NodeRecipe> parser) {
     List<Role> all = new ArrayList<>();
     expand(file)
         .forEach((name, fields) ->
@@ -114,8 +114,8 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
     if (all.stream().map(role -> role.recipe().image().isEmpty()).distinct().count() > 1) {
       throw yaml.error("either all roles have an 'image', or none");
     }
-    Recipe any = all.getFirst().recipe();
-    if (any.driver() != Recipe.DriverName.BINARY) {
+    NodeRecipe any = all.getFirst().recipe();
+    if (any.driver() != NodeRecipe.DriverName.BINARY) {
       throw yaml.error("a system with roles can't be simulated: omit 'driver'");
     }
     if (all.stream().anyMatch(role -> role.recipe().nodesUse("events"))) {
@@ -194,7 +194,7 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
   /// Returns the topology of a cluster with these nodes, which need not have all roles.
   ///
   /// @param file the recipe of the whole system
-  Topology topology(List<NodeId> nodes, Recipe file) {
+  Topology topology(List<NodeId> nodes, NodeRecipe file) {
     return new Topology(
         all.stream()
             .map(role ->
@@ -210,7 +210,7 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
   }
 
   /// The status of a node with a role is that of a group with the role's name.
-  private boolean reportsGroups(Recipe recipe) {
+  private boolean reportsGroups(NodeRecipe recipe) {
     ServerFields server = recipe.server();
     return server.answersGroups()
         || server.logsGroups()

@@ -62,7 +62,7 @@ record ServerFields(
   record Leader(Source source, String leads, Optional<Pattern> term, Optional<Pattern> group) {}
 
   /// Returns the names under `ports`, which the other fields need as placeholders.
-  static List<String> portNames(YamlFields file, Recipe.Addresses addresses) {
+  static List<String> portNames(YamlFields file, NodeRecipe.Addresses addresses) {
     List<String> names =
         file.items(
             Field.PORTS.key(),
@@ -71,7 +71,8 @@ record ServerFields(
               if (!name.matches("[a-z][a-z0-9-]*") || Placeholder.isBuiltIn(name + "-port")) {
                 throw yaml.error("port name '%s' is invalid or reserved".formatted(name));
               }
-              if (addresses != Recipe.Addresses.COMMON && addresses != Recipe.Addresses.IP) {
+              if (addresses != NodeRecipe.Addresses.COMMON
+                  && addresses != NodeRecipe.Addresses.IP) {
                 throw yaml.error("'ports' requires 'addresses: common', or else 'ip'");
               }
               return name;

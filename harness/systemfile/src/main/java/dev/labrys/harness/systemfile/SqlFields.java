@@ -60,7 +60,7 @@ record SqlFields(Template driver, Template url, YamlFields fields) implements Ja
 
   /// Returns the step that [tries the statements][SqlClient#tryStatements] before a run.
   static Runbook.Step trial(
-      Recipe file, Supplier<ClientFactory> clients, SystemSettings system, Duration timeout) {
+      NodeRecipe file, Supplier<ClientFactory> clients, SystemSettings system, Duration timeout) {
     Runbook.Task task =
         node -> {
           SequencedMap<NodeId, Address> own =

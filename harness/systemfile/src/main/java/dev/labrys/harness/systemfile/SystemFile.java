@@ -52,7 +52,7 @@ final class SystemFile {
     DeclaredSettings own = settings(fields).withAbsoluteDefaults(file.resolveSibling(""));
     Roles roles = Roles.parse(fields, role -> recipe(file, role, own, Roles.NONE));
     // What does not depend on the role is read from the first.
-    Recipe recipe =
+    NodeRecipe recipe =
         recipe(file, Roles.expand(fields).values().stream().findFirst().orElse(fields), own, roles);
     DeclaredSettings settings = withImplied(own, recipe);
     return new SystemUnderTest(
@@ -89,20 +89,20 @@ final class SystemFile {
     return level;
   }
 
-  private static DeclaredSettings withImplied(DeclaredSettings own, Recipe recipe) {
+  private static DeclaredSettings withImplied(DeclaredSettings own, NodeRecipe recipe) {
     DeclaredSettings all = recipe.isPatchable() ? own.with(Fixes.DECLARATION) : own;
     return recipe.simulatesServers()
         ? all.with(Setting.of(SimulatedSystem.FILE_SYSTEM_SETTING, "ext4", "ext4", "posix"))
         : all;
   }
 
-  private static Recipe recipe(
+  private static NodeRecipe recipe(
       Path file, YamlFields fields, DeclaredSettings settings, Roles roles) {
     Optional<Library> library =
         fields.optional(
             Field.LIBRARY.key(), yaml -> Library.parse(yaml, settings.defaults().values()));
-    Recipe.Addresses addresses =
-        constant(Recipe.Addresses.class, fields.required(Field.ADDRESSES.key()));
+    NodeRecipe.Addresses addresses =
+        constant(NodeRecipe.Addresses.class, fields.required(Field.ADDRESSES.key()));
     TemplateParser plain =
         new TemplateParser(
             Set.copyOf(settings.names()),
@@ -110,11 +110,11 @@ final class SystemFile {
             ServerFields.portNames(fields, addresses),
             fields.map(Field.ROLES.key(), yaml -> yaml).keySet());
     TemplateParser templates = has(fields, Field.PROGRAM) ? plain.with(Launcher.PROGRAM) : plain;
-    Recipe.DriverName driver = driver(fields, templates);
+    NodeRecipe.DriverName driver = driver(fields, templates);
     ServerFields server = ServerFields.parse(fields, templates);
     Optional<SqlFields> sql =
         fields.optional(Field.SQL.key(), yaml -> sql(yaml, fields, templates));
-    return new Recipe(
+    return new NodeRecipe(
         file,
         Inheritance.base(fields),
         settings.system(),
@@ -163,10 +163,10 @@ final class SystemFile {
   }
 
   /// Returns the driver that the file names, after checking that its fields suit that driver.
-  private static Recipe.DriverName driver(YamlFields fields, TemplateParser templates) {
+  private static NodeRecipe.DriverName driver(YamlFields fields, TemplateParser templates) {
     Yaml name = fields.required(Field.DRIVER.key());
-    Recipe.DriverName driver = constant(Recipe.DriverName.class, name);
-    if (has(fields, Field.SIMULATE) && driver != Recipe.DriverName.ADAPTER) {
+    NodeRecipe.DriverName driver = constant(NodeRecipe.DriverName.class, name);
+    if (has(fields, Field.SIMULATE) && driver != NodeRecipe.DriverName.ADAPTER) {
       throw fields.required(Field.SIMULATE.key()).error("'simulate' requires 'driver: adapter'");
     }
     Field required =
@@ -177,10 +177,10 @@ final class SystemFile {
           case BUILT_IN -> Field.CLIENT;
         };
     Yaml _ = fields.required(required.key());
-    if (driver == Recipe.DriverName.BUILT_IN && has(fields, Field.START)) {
+    if (driver == NodeRecipe.DriverName.BUILT_IN && has(fields, Field.START)) {
       throw name.error("'driver: built-in' ignores 'start'; use 'driver: binary'");
     }
-    if (driver == Recipe.DriverName.JVM) {
+    if (driver == NodeRecipe.DriverName.JVM) {
       if (!JavaCommand.isJava(templates.required(fields, Field.START).words().getFirst())) {
         throw name.error(
             "'driver: jvm' requires a 'start' that runs 'java' directly; use 'driver: binary'");
@@ -286,7 +286,7 @@ final class SystemFile {
     return patterns;
   }
 
-  private static Credentials.Kind credential(Yaml yaml, Recipe recipe) {
+  private static Credentials.Kind credential(Yaml yaml, NodeRecipe recipe) {
     if (recipe.gateway().isEmpty()
         && recipe.client().isEmpty()
         && !recipe.server().http().hasRequests()) {

@@ -62,7 +62,7 @@ public record SystemUnderTest(
     List<String> waivedInvariants,
     List<Control> controls,
     List<Yaml> reportedFindings,
-    Recipe recipe,
+    NodeRecipe recipe,
     Optional<LabTree> lab) {
   /// The name of the system that is tested by default.
   public static final String DEFAULT = "labrys-raft";
@@ -116,7 +116,7 @@ public record SystemUnderTest(
   /// Returns the operations that clients can use. A built-in system can confine only get, put and
   /// compare-and-set to a key prefix.
   public Operations operations(Deployment deployment) {
-    return recipe.driver() == Recipe.DriverName.BUILT_IN && deployment == Deployment.RUNNING
+    return recipe.driver() == NodeRecipe.DriverName.BUILT_IN && deployment == Deployment.RUNNING
         ? Operations.KEY_VALUE
         : recipe.operations();
   }
@@ -148,7 +148,7 @@ public record SystemUnderTest(
 
   /// Returns whether all nodes know a peer by the same address, which is its own.
   public boolean needsOwnAddresses() {
-    return needsIpAddresses() || recipe.addresses() == Recipe.Addresses.COMMON;
+    return needsIpAddresses() || recipe.addresses() == NodeRecipe.Addresses.COMMON;
   }
 
   /// Returns the maximum election timeout.
@@ -179,7 +179,7 @@ public record SystemUnderTest(
     if (recipe.start().isPresent() || recipe.client().isPresent()) {
       deployments.addAll(List.of(Deployment.PROCESSES, Deployment.CONTAINERS));
     }
-    if (recipe.driver() == Recipe.DriverName.ADAPTER
+    if (recipe.driver() == NodeRecipe.DriverName.ADAPTER
         || recipe.simulatesServers()
         || recipe.factory().orElse(null) instanceof InProcessFactory) {
       deployments.add(Deployment.SIMULATION);
@@ -207,8 +207,8 @@ public record SystemUnderTest(
   /// request, since it may need more than the model has.
   public Deployment fastestDeployment() {
     boolean isOnRequest =
-        recipe.driver() == Recipe.DriverName.BINARY
-            || (recipe.driver() == Recipe.DriverName.JVM
+        recipe.driver() == NodeRecipe.DriverName.BINARY
+            || (recipe.driver() == NodeRecipe.DriverName.JVM
                 && !ReadyMadeSystems.contains(recipe.file()));
     return deployments().contains(Deployment.SIMULATION) && !isOnRequest
         ? Deployment.SIMULATION
@@ -233,12 +233,12 @@ public record SystemUnderTest(
   /// Returns whether all nodes must use the same IP address to reach a given node. This rules out
   /// proxies between nodes, so only the kernel can cut their links.
   public boolean needsIpAddresses() {
-    return recipe.addresses() == Recipe.Addresses.IP || compose().isPresent();
+    return recipe.addresses() == NodeRecipe.Addresses.IP || compose().isPresent();
   }
 
   /// Returns whether all nodes must know a peer by the same host name and port.
   public boolean needsCommonAddresses() {
-    return recipe.addresses() == Recipe.Addresses.COMMON;
+    return recipe.addresses() == NodeRecipe.Addresses.COMMON;
   }
 
   /// Returns whether a removed real node can be added again only with an empty data folder.

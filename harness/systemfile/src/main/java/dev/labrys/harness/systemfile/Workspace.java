@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 public final class Workspace implements AutoCloseable {
   private final Builds builds;
   private final Memo<DescribedSimulation.Command, Adapter> adapters = new Memo<>();
-  private final SimulatedServers.Shared servers =
-      new SimulatedServers.Shared(new Memo<>(), new Memo<>(), new Memo<>());
+  private final SimulatedServerSystem.Shared servers =
+      new SimulatedServerSystem.Shared(new Memo<>(), new Memo<>(), new Memo<>());
 
   public Workspace() {
     this(new BuildMode.Ordinary());
@@ -63,7 +63,7 @@ public final class Workspace implements AutoCloseable {
 
   /// Returns the program of a real cluster. Does not build or start it.
   public Program program(SystemUnderTest system, SystemSettings chosen) {
-    Recipe recipe = system.recipe();
+    NodeRecipe recipe = system.recipe();
     SystemSettings settings = chosen.with(resolve(system, chosen.options()));
     Optional<ProgramFactory> factory = recipe.factory();
     if (factory.isPresent()) {
@@ -112,7 +112,7 @@ public final class Workspace implements AutoCloseable {
                 : ImageRecipe.of(releases.image(release.orElseGet(releases::initial), image)));
   }
 
-  private static String imageName(Recipe recipe, SystemSettings chosen) {
+  private static String imageName(NodeRecipe recipe, SystemSettings chosen) {
     return chosen.image().isEmpty()
         ? ImageRecipe.resolve(recipe.image(), recipe.file().resolveSibling(""))
         : chosen.image();
@@ -120,7 +120,7 @@ public final class Workspace implements AutoCloseable {
 
   /// Returns the nodes of a system that can be simulated. Does not build or start them.
   public SimulatedSystem simulated(SystemUnderTest system, SystemSettings chosen) {
-    Recipe recipe = system.recipe();
+    NodeRecipe recipe = system.recipe();
     Settings settings = resolve(system, chosen.options());
     recipe.preparation().requirePrograms(system.name());
     if (recipe.factory().orElse(null) instanceof InProcessFactory factory) {
@@ -134,7 +134,7 @@ public final class Workspace implements AutoCloseable {
                 .formatted(system.name(), JvmRuntime.obstacle().orElseThrow()));
       }
       launcher.check();
-      return new SimulatedServers(
+      return new SimulatedServerSystem(
           system, launcher, chosen.with(settings), servers, Optional.empty());
     }
     return new DescribedSimulation(recipe, settings, system.settings().perNode(), builds, adapters);
@@ -142,7 +142,7 @@ public final class Workspace implements AutoCloseable {
 
   /// Returns the version of the system's library, or else the coordinates on the nodes' class path.
   public Optional<String> version(SystemUnderTest system, Settings chosen) {
-    Recipe recipe = system.recipe();
+    NodeRecipe recipe = system.recipe();
     Map<String, List<String>> values = Template.values(system.resolve(chosen));
     String patches = chosen.has(Fixes.SETTING) ? " with fixes=" + chosen.text(Fixes.SETTING) : "";
     if (recipe.library().isPresent()) {
@@ -162,7 +162,7 @@ public final class Workspace implements AutoCloseable {
             .orElseThrow(() ->
                 new InvalidInputException(system.reference() + " is not a tree of the MIT labs"))
             .tests();
-    Recipe recipe = tests.recipe();
+    NodeRecipe recipe = tests.recipe();
     recipe.preparation().requirePrograms(tests.name());
     return recipe.simulate().orElseThrow().fill(builds.get(recipe, tests.settings().defaults()));
   }

@@ -15,7 +15,7 @@ import dev.labrys.cluster.container.ContainerLeftovers;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.container.ImageBuild;
-import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.RunsToClean;
 import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
@@ -59,14 +59,14 @@ final class EtcdInContainersTest {
             ContainerCluster.start(
                 engine, image, ClusterOptions.of(folder, 3).withLinks(links), etcd)) {
       run = cluster.run();
-      assertThat(new ContainerLeftovers(engine).find(CleanupScope.ALL)).anyMatch(isOf(run));
+      assertThat(new ContainerLeftovers(engine).find(RunsToClean.ALL)).anyMatch(isOf(run));
       replaceKilledLeader(new Servers(etcd, cluster));
       replaceMuteLeader(new Servers(etcd, cluster));
       replaceIsolatedLeader(new Servers(etcd, cluster));
       replaceMember(new Servers(etcd, cluster));
     }
 
-    assertThat(new ContainerLeftovers(engine).find(CleanupScope.ALL)).noneMatch(isOf(run));
+    assertThat(new ContainerLeftovers(engine).find(RunsToClean.ALL)).noneMatch(isOf(run));
   }
 
   private static Predicate<String> isOf(String run) {

@@ -50,7 +50,7 @@ final class LibraryTest {
   })
   void blamesTheInnermostFunction(String system, String inner, String outer, boolean isAdapter) {
     Output.Crash crash = new Output.Crash("panic\tat %s(a:1)\tat %s(b:2)".formatted(inner, outer));
-    Recipe file = Systems.named(system).recipe();
+    NodeRecipe file = Systems.named(system).recipe();
     assertThat(file.adapterFunctions().orElseThrow().raised(crash)).isEqualTo(isAdapter);
   }
 

@@ -7,7 +7,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.container.ContainerCluster;
 import dev.labrys.cluster.container.ContainerLeftovers;
 import dev.labrys.cluster.container.Engine;
-import dev.labrys.cluster.host.CleanupScope;
+import dev.labrys.cluster.host.RunsToClean;
 import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,25 +121,25 @@ final class RaftInContainersTest {
     try {
       String run = runner.inputReader().readLine();
       assertThat(run).isNotNull();
-      assertThat(leftovers.find(CleanupScope.ORPHANS)).noneMatch(name -> name.contains(run));
+      assertThat(leftovers.find(RunsToClean.ORPHANS)).noneMatch(name -> name.contains(run));
 
       runner.destroyForcibly().onExit().join();
 
       // Three containers, three volumes, and a network.
       assertThat(of(run, engine)).hasSize(7);
-      assertThat(leftovers.find(CleanupScope.ORPHANS)).containsAll(of(run, engine));
-      assertThat(leftovers.remove(CleanupScope.ORPHANS)).anyMatch(name -> name.contains(run));
+      assertThat(leftovers.find(RunsToClean.ORPHANS)).containsAll(of(run, engine));
+      assertThat(leftovers.remove(RunsToClean.ORPHANS)).anyMatch(name -> name.contains(run));
       assertThat(of(run, engine)).isEmpty();
     } finally {
       runner.destroyForcibly().onExit().join();
-      leftovers.remove(CleanupScope.ORPHANS);
+      leftovers.remove(RunsToClean.ORPHANS);
     }
   }
 
   /// Returns all resources of a run on the engine.
   private static List<String> of(String run, Engine engine) throws IOException {
     return new ContainerLeftovers(engine)
-        .find(CleanupScope.ALL).stream().filter(name -> name.contains(run)).toList();
+        .find(RunsToClean.ALL).stream().filter(name -> name.contains(run)).toList();
   }
 
   private static List<NodeId> without(List<NodeId> nodes, NodeId one) {

@@ -50,7 +50,7 @@ public final class Volume {
   final Kernel kernel;
   private final TreeMap<Integer, Inode> inodes = new TreeMap<>();
   private final List<Inode> mapped = new ArrayList<>();
-  private final Names names = new Names();
+  private final InodePaths names = new InodePaths();
   private int journalLength;
   private int lastProvided;
   private boolean hasSymbolicLinks;

@@ -36,12 +36,12 @@ public final class NodeMain {
     Listener clientPort = Listener.bind("client", options.listenClient(), log);
     Disk disk = new Disk(options.data(), options.setup().options().fsync());
     PeerLinks peers = new PeerLinks(options, log);
-    Host host = new Host(options, disk, peers, log);
+    RealTimeHost host = new RealTimeHost(options, disk, peers, log);
     host.start();
     Runtime.getRuntime().addShutdownHook(new Thread(log::stop));
     peers.connect();
     peerPort.start(socket -> peers.serve(socket, host::receive));
-    clientPort.start(new Clients(options, host, log)::serve);
+    clientPort.start(new ClientServer(options, host, log)::serve);
     NodeLog.ready(
         "node", "n" + options.node(),
         "pid", ProcessHandle.current().pid(),

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class RaftAdapter implements Node {
   private final RaftSetup setup;
   private final GroupCommit groupCommit;
-  private @Nullable Shell shell;
+  private @Nullable EffectRunner shell;
 
   /// Which of the writes that are waiting for the disk share one sync.
   public enum GroupCommit {
@@ -57,7 +57,7 @@ public final class RaftAdapter implements Node {
     }
     try {
       if (input instanceof Input.Start start) {
-        shell = new Shell(start, setup, groupCommit, outputs);
+        shell = new EffectRunner(start, setup, groupCommit, outputs);
       }
       Objects.requireNonNull(shell).handle(nowNanos, input, outputs);
     } catch (WireFormatException e) {

@@ -2,7 +2,7 @@ package dev.labrys.checker.run.coverage;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.checker.run.crash.Crashes;
+import dev.labrys.checker.run.crash.CrashCheck;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
@@ -160,7 +160,7 @@ public final class FaultCoverage {
         .ifPresent(fault ->
             parts.add(
                 "the first command that failed: %s: %s"
-                    .formatted(fault.fault(), Crashes.toSingleLine(fault.reason()))));
+                    .formatted(fault.fault(), CrashCheck.toSingleLine(fault.reason()))));
     List<String> untested = missing();
     if (isTested && !untested.isEmpty()) {
       parts.addFirst("not tested: " + String.join(", ", untested));
@@ -207,7 +207,7 @@ public final class FaultCoverage {
       return verifiedIf(nodes.stream().anyMatch(node -> events.hasFired(fault, node)));
     }
     if (fault.has(FaultEffect.MAY_CRASH)) {
-      return verifiedIf(Crashes.hasCausedExit(events, fault));
+      return verifiedIf(CrashCheck.hasCausedExit(events, fault));
     }
     if (!fault.fault().links().isEmpty()) {
       return effectOnLinks(fault);

@@ -82,7 +82,7 @@ final class FailedRestarts {
 
   private boolean isNodeFailure(Timed<Entry.Exited> exited) {
     UnexpectedExit exit = exited.entry().exit();
-    return Crashes.isCrash(exit)
+    return CrashCheck.isCrash(exit)
         && !EXEC_FAILURE_CODES.contains(exit.code().orElse(0))
         && new Excuses(events)
             .forCrash(exited.entry().node(), exited.nanos(), exited.nanos())
@@ -116,7 +116,7 @@ final class FailedRestarts {
       return events.hasFired(fault, node) ? fault.startNanos() : RecordedFault.NEVER;
     }
     return fault.has(FaultEffect.STOPS_PROCESS)
-            || (fault.has(FaultEffect.MAY_CRASH) && Crashes.hasCausedExit(events, fault))
+            || (fault.has(FaultEffect.MAY_CRASH) && CrashCheck.hasCausedExit(events, fault))
         ? fault.healingNanos()
         : RecordedFault.NEVER;
   }
@@ -145,8 +145,8 @@ final class FailedRestarts {
                         failure.exits().size(),
                         failure.cause().fault(),
                         Timed.seconds(failure.cause().startNanos()),
-                        Crashes.toSingleLine(output))
-                + Crashes.causes(output),
+                        CrashCheck.toSingleLine(output))
+                + CrashCheck.causes(output),
             CrashPlace.ofOutput(output)));
   }
 }

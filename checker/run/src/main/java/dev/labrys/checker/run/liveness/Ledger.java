@@ -1,6 +1,6 @@
 package dev.labrys.checker.run.liveness;
 
-import dev.labrys.checker.run.crash.Crashes;
+import dev.labrys.checker.run.crash.CrashCheck;
 import dev.labrys.checker.run.liveness.Obligation.Kind;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Outcome;
@@ -298,7 +298,7 @@ final class Ledger {
   }
 
   private static String lastError(String error) {
-    return "last error: " + (error.isEmpty() ? "no reply" : Crashes.toSingleLine(error));
+    return "last error: " + (error.isEmpty() ? "no reply" : CrashCheck.toSingleLine(error));
   }
 
   private void succeed(Obligation obligation, long fromNanos, long toNanos) {

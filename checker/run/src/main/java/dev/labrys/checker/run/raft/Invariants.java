@@ -25,17 +25,18 @@ import java.util.stream.IntStream;
 /// implementation. It rebuilds a [NodeView] of each node from its events, keeps one [CommittedLog]
 /// for the cluster, and passes each event to the checks that it concerns:
 ///
-/// - [Elections] checks terms, votes and leaders.
-/// - [Logs] checks how logs change, and that nodes keep what they have acknowledged.
-/// - [Commits] checks which entries are committed, applied and read.
-/// - [Memberships] checks membership changes.
+/// - [ElectionInvariants] checks terms, votes and leaders.
+/// - [LogInvariants] checks how logs change, and that nodes keep what they have acknowledged.
+/// - [CommitInvariants] checks which entries are committed, applied and read.
+/// - [MembershipInvariants] checks membership changes.
 /// - [ReadQuorums] checks that a leader confirms its leadership before it serves a read.
-/// - [Promises] checks servers that report their votes and acknowledgments, but not their state.
+/// - [VoteAndAckCheck] checks servers that report their votes and acknowledgments, but not their
+///   state.
 ///
-/// For example, n1 leads term 2 and reports a commit index of 5. [Commits] verifies that a majority
-/// has entry 5, and adds it to the committed log. If n3 later reports that it leads term 3 while
-/// its log ends at entry 4, that event violates Leader Completeness. No client has to read the lost
-/// entry.
+/// For example, n1 leads term 2 and reports a commit index of 5. [CommitInvariants] verifies that a
+/// majority has entry 5, and adds it to the committed log. If n3 later reports that it leads term 3
+/// while its log ends at entry 4, that event violates Leader Completeness. No client has to read
+/// the lost entry.
 ///
 /// A violation is thrown as a [ViolationException] at the event that proves it, unless [Waivers]
 /// exempts the invariant. Systems differ in what they report, so the checks depend on the declared
@@ -45,12 +46,12 @@ public final class Invariants implements Observer {
   private final Set<Feature> features;
   private final List<NodeView> nodes;
   private final Waivers waivers;
-  private final Elections elections;
-  private final Logs logs;
-  private final Commits commits;
-  private final Memberships memberships;
+  private final ElectionInvariants elections;
+  private final LogInvariants logs;
+  private final CommitInvariants commits;
+  private final MembershipInvariants memberships;
   private final ReadQuorums reads;
-  private final Optional<Promises> promises;
+  private final Optional<VoteAndAckCheck> promises;
 
   /// The protocol's names of the events that some node has reported.
   private final Set<String> seen = new HashSet<>();
@@ -77,14 +78,15 @@ public final class Invariants implements Observer {
         IntStream.rangeClosed(1, names.size())
             .mapToObj(number -> new NodeView(number, names.get(number - 1), members))
             .toList();
-    this.elections = new Elections(features, nodes, waivers);
-    this.logs = new Logs(features, elections, committed, waivers);
-    this.memberships = new Memberships(features, members, names.size(), committed, waivers);
-    this.commits = new Commits(features, nodes, elections, logs, committed, waivers);
+    this.elections = new ElectionInvariants(features, nodes, waivers);
+    this.logs = new LogInvariants(features, elections, committed, waivers);
+    this.memberships =
+        new MembershipInvariants(features, members, names.size(), committed, waivers);
+    this.commits = new CommitInvariants(features, nodes, elections, logs, committed, waivers);
     this.reads = new ReadQuorums(nodes, waivers);
     this.promises =
         features.containsAll(Set.of(Feature.ACKNOWLEDGMENTS, Feature.PROCESS)) && reportsOnlyVotes()
-            ? Optional.of(new Promises(nodes, memberships.initial, waivers))
+            ? Optional.of(new VoteAndAckCheck(nodes, memberships.initial, waivers))
             : Optional.empty();
   }
 

@@ -7,7 +7,7 @@ import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Rule;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.consistency.Consistency;
+import dev.labrys.checker.run.consistency.ConsistencyCheck;
 import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.checker.run.liveness.Health;
 import dev.labrys.history.Interval;
@@ -223,12 +223,13 @@ public final class Review {
       isRejected |= check.rejects(operations);
     } else {
       searches.addAll(
-          Consistency.check(record, model, Checkers.named(check.checker(), check.model(), budget)));
+          ConsistencyCheck.check(
+              record, model, Checkers.named(check.checker(), check.model(), budget)));
     }
   }
 
   void requireLevel(Level level) {
-    searches.addAll(Consistency.check(record, model, level, budget));
+    searches.addAll(ConsistencyCheck.check(record, model, level, budget));
   }
 
   /// Returns whether the check has objected to the history.

@@ -46,7 +46,7 @@ final class CommandCrashesTest {
     run.at(2).heal(fault);
     run.at(seconds).exit(node, code, output, 1);
 
-    assertThat(Crashes.check(run.events()))
+    assertThat(CrashCheck.check(run.events()))
         .extracting(CheckResult::status)
         .containsExactly(expected);
   }

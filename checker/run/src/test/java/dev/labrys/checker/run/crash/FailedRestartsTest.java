@@ -36,7 +36,7 @@ final class FailedRestartsTest {
   }
 
   private List<Violation> violations() {
-    return CheckResult.violations(Crashes.check(run.events()));
+    return CheckResult.violations(CrashCheck.check(run.events()));
   }
 
   private List<Violation.Kind> kinds() {
@@ -76,10 +76,10 @@ final class FailedRestartsTest {
   void exitDuringARestartIsCertainOnlyAfterTheNextStart() {
     restartAfter("n1", STOPS_PROCESS);
     exits(1, EOF, 2);
-    assertThat(Crashes.certain(run.events())).isEmpty();
+    assertThat(CrashCheck.certain(run.events())).isEmpty();
 
     exits(1, EOF, 3);
-    assertThat(Crashes.certain(run.events()))
+    assertThat(CrashCheck.certain(run.events()))
         .extracting(Violation::kind)
         .containsExactly(Violation.Kind.FAILED_RESTART);
   }
@@ -90,7 +90,7 @@ final class FailedRestartsTest {
     exits(1, EOF, 2);
     run.after(1).follower("n1", 1);
 
-    assertThat(Crashes.certain(run.events()))
+    assertThat(CrashCheck.certain(run.events()))
         .extracting(Violation::kind)
         .containsExactly(Violation.Kind.CRASH);
   }

@@ -8,12 +8,12 @@ import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.BestEffort;
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.Host;
 import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.cluster.host.RemoteShell;
+import dev.labrys.cluster.host.RunsToClean;
 import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.process.NetworkLeftovers;
 import dev.labrys.cluster.process.ProcessLeftovers;
@@ -227,7 +227,7 @@ public final class CleanCommand implements Callable<Integer> {
 
   /// Removes the leftovers from every source, even if one of them fails.
   private void removeAll(List<Leftovers> sources) throws IOException {
-    CleanupScope scope = all ? CleanupScope.ALL : CleanupScope.ORPHANS;
+    RunsToClean scope = all ? RunsToClean.ALL : RunsToClean.ORPHANS;
     List<Timeline.Work> steps = new ArrayList<>();
     if (dryRun) {
       sources.forEach(source ->

@@ -12,7 +12,7 @@ import dev.labrys.harness.report.StoryText;
 import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.report.SummaryText;
 import dev.labrys.harness.search.campaign.Finding;
-import dev.labrys.harness.search.campaign.Monitor;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.Reproduction;
 import dev.labrys.harness.suite.results.Origin;
 import dev.labrys.harness.suite.results.PublishedResults;
@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 
 /// Shows the progress and the results of many runs. Progress is updated in place on a terminal, and
 /// otherwise logged periodically.
-public final class CampaignScreen implements Monitor {
+public final class CampaignScreen implements ProgressMonitor {
   private static final long REDRAW_MILLIS = 200;
   private static final long LOG_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 

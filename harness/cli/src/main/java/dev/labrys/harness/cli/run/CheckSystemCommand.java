@@ -19,14 +19,14 @@ import dev.labrys.harness.engine.spec.ClusterSelection;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.ExperimentBuilder;
 import dev.labrys.harness.engine.spec.SupportedWorkloads;
-import dev.labrys.harness.engine.store.Replay;
+import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.engine.store.RunStore;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Goal;
-import dev.labrys.harness.search.campaign.Monitor;
 import dev.labrys.harness.search.campaign.PlannedRun;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.hunt.Hunt;
@@ -62,8 +62,8 @@ import picocli.CommandLine.Parameters;
               + " be gone. A server's own operations get a short run without faults.",
           "",
       "For a cluster file, sends a request to each node and lists the faults that can be injected."
-              + " No data is modified, but pods on Kubernetes get a helper container. Exits with 69 if"
-              + " a request fails."
+          + " No data is modified, but pods on Kubernetes get a helper container. Exits with 69 if"
+          + " a request fails."
     },
     footer = {
       "  # Check your own system",
@@ -170,7 +170,8 @@ public final class CheckSystemCommand implements Callable<Integer> {
           new RunExecutor(terminal.folder(out), drivers, failed.get().cluster())
               .folder(failed.get());
       terminal.print(
-          "to see every event: %s --trace%n".formatted(new Replay(failed.get(), saved).command()));
+          "to see every event: %s --trace%n"
+              .formatted(new ReplayCommands(failed.get(), saved).command()));
     }
     return (allPassed ? ExitCode.SUCCESS : ExitCode.VIOLATION).code();
   }
@@ -265,7 +266,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
     Run.check(experiment, drivers).forEach(this::showStep);
     return new Hunt(
             new RunExecutor(terminal.folder(out), drivers, cluster),
-            Monitor.NONE,
+            ProgressMonitor.NONE,
             false,
             Hunt.Shrinking.NONE)
         .perform(Stream.of(PlannedRun.of(1, experiment.name(), experiment)), deadline);

@@ -17,15 +17,15 @@ import dev.labrys.harness.engine.spec.HuntContext;
 import dev.labrys.harness.engine.spec.JsonFiles;
 import dev.labrys.harness.engine.spec.RegressionTest;
 import dev.labrys.harness.engine.spec.SourcePaths;
-import dev.labrys.harness.engine.store.Replay;
+import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.RunExecutor;
-import dev.labrys.harness.search.hunt.Calibration;
-import dev.labrys.harness.suite.results.Scope;
+import dev.labrys.harness.search.hunt.RegressionPlans;
+import dev.labrys.harness.suite.results.CampaignScope;
 import dev.labrys.history.record.Guarantee;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,7 +114,7 @@ public final class KeepCommand implements Callable<Integer> {
           options.authorize(each.toBuilder().huntContext(context).build(), terminal, drivers));
     }
 
-    Calibration.Calibrated result = calibrate(candidates, runResult, violation, source);
+    RegressionPlans.Calibrated result = calibrate(candidates, runResult, violation, source);
     Path directory =
         Files.createDirectories(home(saved.cluster().system()).resolve("testdata/labrys"));
     Path file =
@@ -134,19 +134,19 @@ public final class KeepCommand implements Callable<Integer> {
     return ExitCode.SUCCESS.code();
   }
 
-  private Calibration.Calibrated calibrate(
+  private RegressionPlans.Calibrated calibrate(
       List<Experiment> candidates, RunResult runResult, Violation violation, RunFolder source)
       throws IOException {
     ClusterPlan cluster = candidates.getFirst().cluster();
     CampaignScreen screen = new CampaignScreen(terminal);
-    Scope.logSources(cluster, drivers, screen);
+    CampaignScope.logSources(cluster, drivers, screen);
     screen.log("measuring how often new seeds show " + violation.title());
     RunExecutor executor = new RunExecutor(source.path().resolveSibling(""), drivers, cluster);
     Optional<String> cause =
         executor.triage().cause(candidates.getFirst(), runResult, violation.id());
-    Deadline deadline = Deadline.none().within(limit.multipliedBy(Calibration.MAX_PHASES));
-    Calibration.Calibrated result =
-        new Calibration(executor, violation.id(), cause, deadline, screen)
+    Deadline deadline = Deadline.none().within(limit.multipliedBy(RegressionPlans.MAX_PHASES));
+    RegressionPlans.Calibrated result =
+        new RegressionPlans(executor, violation.id(), cause, deadline, screen)
             .perform(candidates, limit);
     CampaignOutcome.obstacles(result.tally()).reasons().stream()
         .findFirst()
@@ -163,7 +163,7 @@ public final class KeepCommand implements Callable<Integer> {
     return Files.isDirectory(path) ? path : path.resolveSibling("");
   }
 
-  private void print(Calibration.Calibrated result, Path file) {
+  private void print(RegressionPlans.Calibrated result, Path file) {
     terminal.say(
         "Wrote %s%n  %s%n  its runs take about %s on this machine, after the build%n"
             .formatted(
@@ -180,6 +180,7 @@ public final class KeepCommand implements Callable<Integer> {
     }
     terminal.print(
         "  run it with: %s replay %s --trust%n"
-            .formatted(ShellWords.quote(Replay.launcher()), ShellWords.quote(file.toString())));
+            .formatted(
+                ShellWords.quote(ReplayCommands.launcher()), ShellWords.quote(file.toString())));
   }
 }

@@ -5,7 +5,7 @@ import dev.labrys.harness.cli.terminal.CountArgument;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.ProgressLine;
 import dev.labrys.harness.cli.terminal.Terminal;
-import dev.labrys.harness.engine.store.Replay;
+import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
 import dev.labrys.harness.systemfile.Workspace;
@@ -102,8 +102,8 @@ public final class LabCommand implements Callable<Integer> {
   private List<String> command(Workspace workspace, ProgressLine progress) throws IOException {
     SystemUnderTest system = Systems.named(terminal.path(directory).toAbsolutePath().toString());
     terminal.warn("labrys: testing %s%n".formatted(system.reference()));
-    List<String> replay = new ArrayList<>(List.of(Replay.launcher()));
-    Replay.add(replay, "lab", system.reference());
+    List<String> replay = new ArrayList<>(List.of(ReplayCommands.launcher()));
+    ReplayCommands.add(replay, "lab", system.reference());
     progress.show("building the tests");
     List<String> command = new ArrayList<>(workspace.buildLabTests(system));
     command.addAll(List.of("-tests=" + tests, "-runs=" + runs, "-parallel=" + parallel));

@@ -20,7 +20,7 @@ import dev.labrys.harness.engine.spec.ExperimentFile;
 import dev.labrys.harness.engine.spec.HuntContext;
 import dev.labrys.harness.engine.spec.KnownFindings;
 import dev.labrys.harness.engine.spec.RegressionTest;
-import dev.labrys.harness.engine.store.Replay;
+import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.explain.RunText;
 import dev.labrys.harness.report.Layout;
@@ -31,11 +31,11 @@ import dev.labrys.harness.search.campaign.PlannedRun;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.scenario.Swarm;
 import dev.labrys.harness.suite.Retest;
+import dev.labrys.harness.suite.results.CampaignScope;
 import dev.labrys.harness.suite.results.Nights;
-import dev.labrys.harness.suite.results.Publisher;
 import dev.labrys.harness.suite.results.Results;
 import dev.labrys.harness.suite.results.ResultsFolder;
-import dev.labrys.harness.suite.results.Scope;
+import dev.labrys.harness.suite.results.ResultsPublisher;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
@@ -238,7 +238,7 @@ public final class ReplayCommand implements Callable<Integer> {
                 exactFaults ? withRecordedFaults(stored, source) : stored, terminal, used));
     Deployment deployment = experiment.cluster().deployment();
     requireInspectable(experiment.cluster());
-    Scope.logSources(experiment.cluster(), used, new CampaignScreen(terminal));
+    CampaignScope.logSources(experiment.cluster(), used, new CampaignScreen(terminal));
     if (!isInspecting() && (seeds != null || original.hasOverrides(experiment.cluster()))) {
       return perform(fixTest(experiment, source)).exitCode();
     }
@@ -300,7 +300,7 @@ public final class ReplayCommand implements Callable<Integer> {
       verdict.field(
           "note",
           "the saved violation did not recur in this run; add --seeds %d to test a fix"
-              .formatted(Replay.defaultSeeds(experiment)));
+              .formatted(ReplayCommands.defaultSeeds(experiment)));
     }
     if (hints) {
       hintsFor(experiment, watched.result().mainViolation(source), deadline)
@@ -429,7 +429,7 @@ public final class ReplayCommand implements Callable<Integer> {
     for (Experiment plan : test.experiments(file)) {
       plans.add(original.authorize(plan, terminal, drivers));
     }
-    Scope.logSources(plans.getFirst().cluster(), drivers, new CampaignScreen(terminal));
+    CampaignScope.logSources(plans.getFirst().cluster(), drivers, new CampaignScreen(terminal));
     return new Retest(
         plans, plans, seeds == null ? test.seeds() : seeds, test.invariant(), Optional.of(test));
   }
@@ -442,7 +442,7 @@ public final class ReplayCommand implements Callable<Integer> {
     CampaignScreen screen = new CampaignScreen(terminal);
     Deadline deadline = Deadline.none();
     ResultsFolder folder = ResultsFolder.create(terminal.folder(out), retest.origin());
-    Publisher publisher = new Publisher(folder, retest.origin(), screen);
+    ResultsPublisher publisher = new ResultsPublisher(folder, retest.origin(), screen);
     try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt);
         Closeable _ = publisher.list()) {
       Results results = retest.perform(executor, deadline, publisher);

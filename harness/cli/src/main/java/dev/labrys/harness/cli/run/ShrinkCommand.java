@@ -9,7 +9,7 @@ import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.Drivers;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.harness.engine.store.Replay;
+import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.Listing;
@@ -18,7 +18,7 @@ import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Reproduction;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Shrinker;
-import dev.labrys.harness.suite.results.Scope;
+import dev.labrys.harness.suite.results.CampaignScope;
 import dev.labrys.harness.suite.results.TestIndex;
 import dev.labrys.history.record.Guarantee;
 import java.io.Closeable;
@@ -89,7 +89,7 @@ public final class ShrinkCommand implements Callable<Integer> {
                     folder.name() + " has no violation, so there is nothing to shrink"));
     Experiment failing = stored.authorize(folder.readExperiment(), terminal, drivers);
     CampaignScreen screen = new CampaignScreen(terminal);
-    Scope.logSources(failing.cluster(), drivers, screen);
+    CampaignScope.logSources(failing.cluster(), drivers, screen);
     RunExecutor executor = new RunExecutor(terminal.folder(out), drivers, failing.cluster());
     try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt)) {
       screen.log("shrinking " + violation.describe());
@@ -127,11 +127,12 @@ public final class ShrinkCommand implements Callable<Integer> {
     Layout text = StoryText.of(saved.story(), terminal.style()).blank();
     StoryText.summarize(saved.story(), text);
     text.command("report", run.resolve("report.html").toString());
-    String replay = Replay.command("replay", run, saved.replay().options());
+    String replay = ReplayCommands.command("replay", run, saved.replay().options());
     text.command("replay", replay);
     terminal.print(
         failing.cluster().deployment().has(Guarantee.REPEATABLE)
-            ? text.command("keep", Replay.command("keep", run, List.of()))
-            : text.command("test a fix", replay + " --seeds " + Replay.defaultSeeds(failing)));
+            ? text.command("keep", ReplayCommands.command("keep", run, List.of()))
+            : text.command(
+                "test a fix", replay + " --seeds " + ReplayCommands.defaultSeeds(failing)));
   }
 }

@@ -1,6 +1,6 @@
 package dev.labrys.harness.cli.scaffold;
 
-import dev.labrys.harness.cli.terminal.Choice;
+import dev.labrys.harness.cli.terminal.EnumArgument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ final class JavaScaffold {
     scaffold.add(
         scaffold.name() + ".yaml",
         render(
-            Choice.name(style) + ".yaml",
+            EnumArgument.name(style) + ".yaml",
             Map.of("BUILD", build, "CLASSPATH", classPath, "MAIN", main)));
   }
 

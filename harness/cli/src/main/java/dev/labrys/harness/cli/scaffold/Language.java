@@ -1,7 +1,7 @@
 package dev.labrys.harness.cli.scaffold;
 
-import dev.labrys.harness.cli.terminal.Choice;
 import dev.labrys.harness.cli.terminal.CommandFailure;
+import dev.labrys.harness.cli.terminal.EnumArgument;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ enum Language {
             "%s has projects in %s; choose one with --language"
                 .formatted(
                     candidate,
-                    found.stream().map(Choice::name).collect(Collectors.joining(" and "))));
+                    found.stream().map(EnumArgument::name).collect(Collectors.joining(" and "))));
       }
       if (!found.isEmpty()) {
         return Optional.of(found.getFirst());

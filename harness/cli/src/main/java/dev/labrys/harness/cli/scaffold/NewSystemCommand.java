@@ -1,7 +1,7 @@
 package dev.labrys.harness.cli.scaffold;
 
-import dev.labrys.harness.cli.terminal.Choice;
 import dev.labrys.harness.cli.terminal.CommandFailure;
+import dev.labrys.harness.cli.terminal.EnumArgument;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import java.io.IOException;
@@ -113,7 +113,8 @@ public final class NewSystemCommand implements Callable<Integer> {
       return required.or(() -> Language.detect(directory)).orElse(Language.PYTHON);
     }
     if (required.isPresent() && required.get() != language) {
-      throw CommandFailure.usage("this --style requires --language " + Choice.name(required.get()));
+      throw CommandFailure.usage(
+          "this --style requires --language " + EnumArgument.name(required.get()));
     }
     return language;
   }
@@ -135,7 +136,7 @@ public final class NewSystemCommand implements Callable<Integer> {
       throw CommandFailure.usage(
           "--gateway takes --language python, go or java, and neither --simulated nor --style");
     }
-    String template = "templates/gateway/" + Choice.name(chosen);
+    String template = "templates/gateway/" + EnumArgument.name(chosen);
     scaffold.addTemplate(template, Map.of());
     if (chosen == Language.GO) {
       scaffold.add(
@@ -157,14 +158,14 @@ public final class NewSystemCommand implements Callable<Integer> {
       case C, RUST ->
           throw CommandFailure.usage(
               "there is no example server in %s; add --simulated, or choose another --language"
-                  .formatted(Choice.name(language)));
+                  .formatted(EnumArgument.name(language)));
     }
   }
 
   private static void addSingleFileServer(Scaffold scaffold, Language language, String file)
       throws IOException {
     String template = "templates/server/";
-    String commands = scaffold.render(template + Choice.name(language) + ".txt", Map.of());
+    String commands = scaffold.render(template + EnumArgument.name(language) + ".txt", Map.of());
     scaffold.add(file, scaffold.render(template + file, Map.of()));
     scaffold.add(
         scaffold.name() + ".yaml",

@@ -8,9 +8,9 @@ import dev.labrys.harness.suite.Suite;
 import dev.labrys.harness.suite.results.Merge;
 import dev.labrys.harness.suite.results.Night;
 import dev.labrys.harness.suite.results.Nights;
-import dev.labrys.harness.suite.results.Publisher;
 import dev.labrys.harness.suite.results.Results;
 import dev.labrys.harness.suite.results.ResultsFolder;
+import dev.labrys.harness.suite.results.ResultsPublisher;
 import dev.labrys.harness.suite.results.TestIndex;
 import java.io.Closeable;
 import java.io.IOException;
@@ -103,7 +103,7 @@ public final class MergeCommand implements Callable<Integer> {
           Nights.read(parent, name, screen).filter(other -> other.results().shard().isEmpty());
       Nights.prune(parent, name, maxBytes);
     }
-    Publisher publisher = new Publisher(folder, merged.origin(), screen);
+    ResultsPublisher publisher = new ResultsPublisher(folder, merged.origin(), screen);
     try (Closeable _ = publisher.list()) {
       int code = screen.conclude(publisher.publish(merged, earlier, Map.of()));
       notifications.send(terminal, merged, earlier, folder);

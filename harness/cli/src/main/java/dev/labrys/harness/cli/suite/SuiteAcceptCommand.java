@@ -6,7 +6,7 @@ import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.Summary;
-import dev.labrys.harness.search.campaign.Monitor;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.suite.Suite;
 import dev.labrys.harness.suite.results.Nights;
 import dev.labrys.harness.suite.results.Results;
@@ -90,7 +90,7 @@ public final class SuiteAcceptCommand implements Callable<Integer> {
   /// Says whether a night like the last one would pass now.
   private void predict(Suite suite) throws IOException {
     Results last =
-        Nights.read(terminal.folder(shared.out()), suite.name(), Monitor.NONE)
+        Nights.read(terminal.folder(shared.out()), suite.name(), ProgressMonitor.NONE)
             .results()
             .getLast()
             .accepting(suite.known().stream().filter(entry -> !entry.hasExpired()).toList());

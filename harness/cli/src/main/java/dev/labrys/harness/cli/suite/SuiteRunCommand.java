@@ -11,7 +11,7 @@ import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ShardArgument;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.Drivers;
-import dev.labrys.harness.engine.store.Replay;
+import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Shard;
 import dev.labrys.harness.suite.NightRunner;
@@ -165,7 +165,7 @@ public final class SuiteRunCommand implements Callable<Integer> {
     } catch (ContainersUnavailable e) {
       throw CommandFailure.unavailable(
           "%s%nTo run the nodes as processes instead: %s suite run %s --deploy processes"
-              .formatted(Diagnosis.messageOf(e), Replay.launcher(), file));
+              .formatted(Diagnosis.messageOf(e), ReplayCommands.launcher(), file));
     } catch (SystemMissingException | UnsupportedOperationException e) {
       throw CommandFailure.unavailable(Diagnosis.messageOf(e));
     }

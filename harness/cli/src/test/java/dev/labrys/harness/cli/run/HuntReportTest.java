@@ -27,8 +27,9 @@ final class HuntReportTest {
 
     assertThat(html)
         .contains("<h1>valid</h1>", "Not applicable: it needs at least 5 nodes")
-        .containsPattern(">new-leader</th><td[^>]*>[1-9].*A leader is elected</td>")
-        .containsPattern(">broken-connection</th><td[^>]*>0<.*an adapter that sends with")
+        .containsPattern(">new-leader</th>\\s*<td[^>]*>[1-9].*\\s*<td>A leader is elected</td>")
+        .containsPattern(
+            ">broken-connection</th>\\s*<td[^>]*>0<.*\\s*<td>.*an adapter that sends with")
         .doesNotContain("Library coverage");
     assertThat(Situation.values()).allMatch(each -> html.contains(">" + each + "</th>"));
     assertThat(Scenarios.ALL).allMatch(each -> html.contains(">" + each + "</th>"));
@@ -40,8 +41,8 @@ final class HuntReportTest {
 
     assertThat(page(result))
         .content()
-        .containsPattern(">stale-leader</th><td[^>]*>1<")
-        .containsPattern(">failover</th><td[^>]*>1<");
+        .containsPattern(">stale-leader</th>\\s*<td[^>]*>1<")
+        .containsPattern(">failover</th>\\s*<td[^>]*>1<");
     assertThat(result.out().lines()).hasSizeLessThan(10);
   }
 

@@ -1,10 +1,10 @@
 package dev.labrys.harness.cli.terminal;
 
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.CleanupScope;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessIdentity;
+import dev.labrys.cluster.host.RunsToClean;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +102,7 @@ final class MachineInspection {
     return MARK.matcher(text)
         .results()
         .map(MatchResult::group)
-        .filter(mark -> OwnerTag.parse(mark).filter(run -> run.isIn(CleanupScope.ALL)).isPresent())
+        .filter(mark -> OwnerTag.parse(mark).filter(run -> run.isIn(RunsToClean.ALL)).isPresent())
         .map(mark -> "something with the mark %s: %s".formatted(mark, text.strip()))
         .toList();
   }

@@ -117,7 +117,7 @@ sealed interface Fact {
   record LastWrite(long nanos) implements Fact {}
 
   /// The messages that are missing since a time.
-  record Silence(long fromNanos, List<Cycle.Gap> gaps) implements Fact {}
+  record Silence(long fromNanos, List<StuckCycle.Gap> gaps) implements Fact {}
 
   /// The estimated commit indexes are wrong.
   record BadCommitEstimate(long nanos, int node, long commit, long applied) implements Fact {}

@@ -156,7 +156,7 @@ record Facts(
         .flatMap(result -> result.rule().stream())
         .findFirst()
         .map(Rule::statement)
-        .orElseGet(() -> Wording.rule(violation));
+        .orElseGet(() -> FactWording.rule(violation));
   }
 
   Fact.Stop stop(Moment crash) {

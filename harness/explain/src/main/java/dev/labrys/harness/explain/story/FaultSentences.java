@@ -36,7 +36,7 @@ public record FaultSentences(int size) {
               named(
                   change.fault(),
                   "reaches the last node, after it began at %s"
-                      .formatted(Wording.time(change.recorded().startNanos())),
+                      .formatted(FactWording.time(change.recorded().startNanos())),
                   "ends");
           case MASKED ->
               named(
@@ -52,7 +52,7 @@ public record FaultSentences(int size) {
         && Faults.onlyStopsProcess(fault)
         && fault.healedNanos() != RecordedFault.NEVER
         && fault.healedNanos() - change.nanos() > Faults.MAX_INJECTION_NANOS) {
-      text += " That takes until %s.".formatted(Wording.time(fault.healedNanos()));
+      text += " That takes until %s.".formatted(FactWording.time(fault.healedNanos()));
     }
     return change.otherEndNanos().isEmpty()
         ? text
@@ -60,7 +60,7 @@ public record FaultSentences(int size) {
             .formatted(
                 text,
                 change.isHealing() ? "The fault began at" : "Until",
-                Wording.time(change.otherEndNanos().getAsLong()));
+                FactWording.time(change.otherEndNanos().getAsLong()));
   }
 
   private static Fault.Phrases phrases(RecordedFault recorded, Fault fault) {

@@ -13,10 +13,10 @@ import java.io.IOException;
 ///
 /// 1. [Facts] reads the record. If the nodes have reported their events, it replays them into
 ///    [moments][Moment], each of which is one step of one node, with its state before and after.
-/// 2. [Selection] starts at the moment that proves the violation. A [Slice] follows Raft's
+/// 2. [FactSelector] starts at the moment that proves the violation. A [Slice] follows Raft's
 ///    dependencies backward from there, and gives each moment a rank that grows with its distance.
 ///    The lowest ranks are kept, together with the faults that were active at the time.
-/// 3. [Wording] puts the selected facts into English, and [Illustration] adds what the diagram
+/// 3. [FactWording] puts the selected facts into English, and [StoryDetails] adds what the diagram
 ///    needs.
 ///
 /// For example, n1 and n2 both lead term 3. The second election is the proof. Each leader depends
@@ -33,6 +33,6 @@ public final class Stories {
   public static Story of(RunReport report, RunRecord record, Violation violation)
       throws IOException {
     Facts facts = Facts.of(report, record, violation);
-    return new Illustration(facts, new Selection(facts)).story();
+    return new StoryDetails(facts, new FactSelector(facts)).story();
   }
 }

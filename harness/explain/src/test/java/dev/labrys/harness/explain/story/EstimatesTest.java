@@ -63,7 +63,7 @@ final class EstimatesTest {
             new Input.Start(1, 0, List.of(), Map.of(), new TreeMap<>()),
             ReplicaState.INITIAL.after(leader(3)));
 
-    assertThat(new Sentences(restart).describe(List.of(), true))
+    assertThat(new RaftWording(restart).describe(List.of(), true))
         .startsWith("n1 restarts. Before the crash, it had term 2");
   }
 }

@@ -189,7 +189,8 @@ final class ExecutionStoryTest {
   }
 
   private String sentence(Moment moment) {
-    return new Wording(2, true).of(new Fact.Step(moment, Actions.of(execution, moment), List.of()));
+    return new FactWording(2, true)
+        .of(new Fact.Step(moment, Actions.of(execution, moment), List.of()));
   }
 
   @Test

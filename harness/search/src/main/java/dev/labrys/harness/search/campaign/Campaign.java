@@ -2,7 +2,7 @@ package dev.labrys.harness.search.campaign;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.checker.result.Isolation;
+import dev.labrys.checker.result.FailureBarrier;
 import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.Experiment;
@@ -124,7 +124,7 @@ public final class Campaign {
     return tally;
   }
 
-  /// Returns the results so far, for a [Monitor].
+  /// Returns the results so far, for a [ProgressMonitor].
   public synchronized String status() {
     return "%s finished, %s"
         .formatted(
@@ -217,7 +217,8 @@ public final class Campaign {
     } catch (IOException e) {
       return failure(Tally.ofFailure(run.id(), String.valueOf(e.getMessage())), deadline);
     } catch (RuntimeException | Error e) {
-      return failure(Tally.EMPTY.withProblem(run.id() + ": " + Isolation.describe(e)), deadline);
+      return failure(
+          Tally.EMPTY.withProblem(run.id() + ": " + FailureBarrier.describe(e)), deadline);
     }
   }
 

@@ -24,7 +24,7 @@ public final class FindingSaver {
 
   private final Campaign campaign;
   private final RunExecutor executor;
-  private final Monitor monitor;
+  private final ProgressMonitor monitor;
   private final Map<Finding.Key, Original> originals = new ConcurrentHashMap<>();
   private final Map<Finding.Key, Reproduction> shrunk = new ConcurrentHashMap<>();
   private final Set<Experiment> sampled = new HashSet<>();
@@ -38,7 +38,7 @@ public final class FindingSaver {
     void perform() throws IOException;
   }
 
-  public FindingSaver(Campaign campaign, Monitor monitor) {
+  public FindingSaver(Campaign campaign, ProgressMonitor monitor) {
     this.campaign = campaign;
     this.executor = campaign.executor();
     this.monitor = monitor;

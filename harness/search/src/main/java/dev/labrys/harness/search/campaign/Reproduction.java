@@ -4,7 +4,7 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.JsonFiles;
-import dev.labrys.harness.engine.store.Replay;
+import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.explain.story.SourceLines;
@@ -73,7 +73,7 @@ public record Reproduction(
   }
 
   /// Returns the commands that repeat this run.
-  public Replay replay() {
-    return new Replay(experiment, folder);
+  public ReplayCommands replay() {
+    return new ReplayCommands(experiment, folder);
   }
 }

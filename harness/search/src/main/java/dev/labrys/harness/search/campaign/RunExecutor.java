@@ -1,6 +1,6 @@
 package dev.labrys.harness.search.campaign;
 
-import dev.labrys.checker.result.Isolation;
+import dev.labrys.checker.result.FailureBarrier;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.cluster.Deployment;
@@ -145,7 +145,8 @@ public final class RunExecutor {
         throw e;
       }
       throw new IllegalStateException(
-          "%s; the files of the run are in %s".formatted(Isolation.describe(e), folder.path()), e);
+          "%s; the files of the run are in %s".formatted(FailureBarrier.describe(e), folder.path()),
+          e);
     } finally {
       activeRuns.remove(run);
       if (!kept.containsValue(folder)) {

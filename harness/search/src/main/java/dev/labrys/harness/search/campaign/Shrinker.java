@@ -185,7 +185,7 @@ public final class Shrinker {
   /// stopped, returns the best result so far.
   ///
   /// @throws IOException if the violation was not reproduced and some runs failed to execute
-  public Optional<Experiment> shrink(Monitor monitor) throws IOException {
+  public Optional<Experiment> shrink(ProgressMonitor monitor) throws IOException {
     Optional<Experiment> smallest;
     try (Closeable _ = monitor.show(() -> "shrinking, " + state())) {
       smallest = minimize();

@@ -2,7 +2,7 @@ package dev.labrys.harness.search.campaign;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.checker.result.Isolation;
+import dev.labrys.checker.result.FailureBarrier;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.checker.run.excuse.HostStalls;
@@ -122,7 +122,7 @@ public record Tally(
   }
 
   private static <T> T isolated(Supplier<T> part, T fallback, List<String> problems) {
-    return Isolation.call(
+    return FailureBarrier.call(
         part,
         failure -> {
           problems.add(failure);

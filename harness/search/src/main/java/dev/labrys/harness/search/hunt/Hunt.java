@@ -8,8 +8,8 @@ import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.FindingSaver;
 import dev.labrys.harness.search.campaign.Goal;
 import dev.labrys.harness.search.campaign.Hints;
-import dev.labrys.harness.search.campaign.Monitor;
 import dev.labrys.harness.search.campaign.PlannedRun;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Tally;
 import java.io.Closeable;
@@ -25,11 +25,12 @@ import java.util.stream.Stream;
 /// @param failFast whether to stop at the first new finding
 public record Hunt(
     RunExecutor executor,
-    Monitor monitor,
+    ProgressMonitor monitor,
     boolean failFast,
     Shrinking shrinking,
     Optional<Hints> hints) {
-  public Hunt(RunExecutor executor, Monitor monitor, boolean failFast, Shrinking shrinking) {
+  public Hunt(
+      RunExecutor executor, ProgressMonitor monitor, boolean failFast, Shrinking shrinking) {
     this(executor, monitor, failFast, shrinking, Optional.empty());
   }
 

@@ -151,12 +151,12 @@ final class CrashPointScenarios {
       activities.add(inject(absence, draw.exactly(2.5), snapshot.toArray(Step[]::new)));
     }
     cluster.commands().stream()
-        .filter(Maintenance::mayOverlap)
+        .filter(CommandsScenario::mayOverlap)
         .forEach(family ->
             activities.add(
                 family.effects().contains(FaultEffect.INSTANTANEOUS)
-                    ? Steps.begin(Maintenance.fault(family, draw))
-                    : inject(Maintenance.fault(family, draw), draw.exactly(1))));
+                    ? Steps.begin(CommandsScenario.fault(family, draw))
+                    : inject(CommandsScenario.fault(family, draw), draw.exactly(1))));
     return activities;
   }
 

@@ -32,7 +32,7 @@ record DrawnCluster(
     SystemUnderTest system,
     Capabilities capabilities,
     Set<Tolerance> tolerances,
-    Profile profile) {
+    ClusterProfile profile) {
 
   /// The faults that apply to a single-node cluster.
   private static final Set<FaultKind> SINGLE_NODE =
@@ -61,7 +61,7 @@ record DrawnCluster(
   /// Returns whether the nodes are a library behind an adapter, and not whole servers. Their runs
   /// are cheap, and they need no operator.
   boolean runsLibrary() {
-    return profile == Profile.LIBRARY;
+    return profile == ClusterProfile.LIBRARY;
   }
 
   /// Returns whether each fault must leave a majority of the nodes untouched.
@@ -77,7 +77,7 @@ record DrawnCluster(
 
   /// Returns whether a removed node must reach the others to rejoin, which rules out other faults.
   boolean rejoinsEmpty() {
-    return (profile == Profile.BINARIES || !hasVirtualTime())
+    return (profile == ClusterProfile.BINARIES || !hasVirtualTime())
         && system.rejoinsEmpty(plan.systemSettings());
   }
 

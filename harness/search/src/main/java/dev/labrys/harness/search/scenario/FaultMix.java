@@ -88,7 +88,7 @@ record FaultMix(Draw draw, DrawnCluster cluster) {
   static final Need ANY_FAULT =
       Need.that(
           cluster ->
-              new FaultMix(new Draw(new Seed(0).stream("faults"), Profile.SECOND), cluster)
+              new FaultMix(new Draw(new Seed(0).stream("faults"), ClusterProfile.SECOND), cluster)
                   .faults(MAX_ATTEMPTS)
                   .findAny()
                   .isPresent(),
@@ -103,7 +103,7 @@ record FaultMix(Draw draw, DrawnCluster cluster) {
       Fault fault = fault();
       boolean awaitsElection = draw.chance(20) && cluster.system().reportsStatus();
       // A server may write megabytes for each snapshot, and the simulated disk keeps them all.
-      boolean isCostly = fault.kind() == SNAPSHOT && cluster.profile() == Profile.BINARIES;
+      boolean isCostly = fault.kind() == SNAPSHOT && cluster.profile() == ClusterProfile.BINARIES;
       Step step = fault.isEvent() ? begin(fault) : inject(fault, draw.range(0.2, 8), nested(fault));
       steps.add(
           step.when(awaitsElection ? ELECTION : Condition.NOW)
@@ -176,7 +176,7 @@ record FaultMix(Draw draw, DrawnCluster cluster) {
                 () -> CUT_CLIENTS.on(minorityTarget()),
                 () -> TRANSFER.on(ONE),
                 () -> SNAPSHOT.on(draw.any(LEADER, ONE, ALL))));
-    if (cluster.profile() == Profile.BINARIES) {
+    if (cluster.profile() == ClusterProfile.BINARIES) {
       generators.add(() -> FaultKind.STALL_SLEEP.on(minorityTarget()));
     }
     generators.add(this::hardware);
@@ -190,10 +190,10 @@ record FaultMix(Draw draw, DrawnCluster cluster) {
       generators.add(() -> crashAfterMessage(draw.any(LEADER, ONE, FOLLOWERS, ALL)));
     }
     List<Runbook.Declaration> commands =
-        cluster.commands().stream().filter(Maintenance::mayOverlap).toList();
+        cluster.commands().stream().filter(CommandsScenario::mayOverlap).toList();
     if (!commands.isEmpty()) {
       generators.addAll(
-          Collections.nCopies(2, () -> Maintenance.fault(draw.anyOf(commands), draw)));
+          Collections.nCopies(2, () -> CommandsScenario.fault(draw.anyOf(commands), draw)));
     }
     return generators;
   }

@@ -22,7 +22,7 @@ final class LaggingFollower {
   private static final Fault SNAPSHOT_ALL = SNAPSHOT.on(ALL);
 
   // A real server compacts after a number of entries, whatever its election timeout.
-  private static final long MIN_REAL_DOWNTIME = 4 * Profile.SECOND;
+  private static final long MIN_REAL_DOWNTIME = 4 * ClusterProfile.SECOND;
   private static final int REAL_RATE = 300;
 
   static final Scenario SCENARIO =

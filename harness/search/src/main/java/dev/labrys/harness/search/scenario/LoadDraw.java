@@ -14,10 +14,10 @@ import java.util.Optional;
 record LoadDraw(Draw draw, DrawnCluster cluster) {
   /// The election timeout above which simulated rates no longer decrease. Long gaps between
   /// requests would hide outages.
-  private static final long MAX_SCALED_ELECTION = Profile.SECOND / 2;
+  private static final long MAX_SCALED_ELECTION = ClusterProfile.SECOND / 2;
 
   /// The election timeout above which the rates of real runs decrease, down to a minimum.
-  private static final long MAX_FULL_RATE_ELECTION = 2 * Profile.SECOND;
+  private static final long MAX_FULL_RATE_ELECTION = 2 * ClusterProfile.SECOND;
 
   private static final int MIN_REAL_RATE = 25;
 
@@ -65,7 +65,7 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
     Choice choice = workload(isRealTime);
     int clients =
         (int)
-            (isRealTime || cluster.profile() == Profile.BINARIES
+            (isRealTime || cluster.profile() == ClusterProfile.BINARIES
                 ? draw.any(10, 20)
                 : draw.any(2, 5, 10, 20));
     double rate =
@@ -93,7 +93,9 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
         Math.min(
             MAX_READ_RATE,
             Math.ceil(
-                READS_PER_ELECTION * Profile.SECOND / run.cluster().electionTimeout().toNanos()));
+                READS_PER_ELECTION
+                    * ClusterProfile.SECOND
+                    / run.cluster().electionTimeout().toNanos()));
     return run.toBuilder()
         .workload(READS.workload())
         .clients(20)
@@ -106,7 +108,9 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
   /// Returns a run whose requests are too infrequent to substitute for heartbeats.
   static Experiment withSparseRequests(Experiment run) {
     double rate =
-        SPARSE_REQUESTS_PER_ELECTION * Profile.SECOND / run.cluster().electionTimeout().toNanos();
+        SPARSE_REQUESTS_PER_ELECTION
+            * ClusterProfile.SECOND
+            / run.cluster().electionTimeout().toNanos();
     return run.toBuilder().workload(REGISTER.workload()).rate(rate).build();
   }
 
@@ -127,12 +131,12 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
     if (!own.isEmpty()
         && !ownsAll
         && (!cluster.plan().operations().hasKeyValue()
-            || draw.chance(cluster.profile() == Profile.BINARIES ? 50 : 75))) {
+            || draw.chance(cluster.profile() == ClusterProfile.BINARIES ? 50 : 75))) {
       return new Choice(draw.anyOf(own));
     }
     // Without events, a write that one node lacks shows only until its key is written again.
     if (cluster.profile().simulatesServers()
-        && draw.chance(cluster.profile() == Profile.SERVERS ? 50 : 25)) {
+        && draw.chance(cluster.profile() == ClusterProfile.SERVERS ? 50 : 25)) {
       return MANY_KEYS;
     }
     if (system.defaultWorkload().equals(REGISTER.workload())) {
@@ -141,7 +145,7 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
     }
     // With only get, put and cas, other workloads read and rewrite an ever-growing value.
     if (cluster.hasKeyValueClients()
-        || cluster.profile() == Profile.BINARIES
+        || cluster.profile() == ClusterProfile.BINARIES
         || (isRealTime && !ownsAll && draw.chance(60))) {
       return draw.anyOf(List.of(REGISTER, REGISTER, READS, CAS, CAS));
     }
@@ -151,16 +155,16 @@ record LoadDraw(Draw draw, DrawnCluster cluster) {
   /// Draws the operations per second. The rate is relative to the election timeout, and is limited
   /// in long runs of large clusters, which would otherwise take most of a hunt's time.
   private double simulatedRate(Choice choice, Duration time) {
-    double election = (double) Math.min(draw.nanos(1), MAX_SCALED_ELECTION) / Profile.SECOND;
+    double election = (double) Math.min(draw.nanos(1), MAX_SCALED_ELECTION) / ClusterProfile.SECOND;
     // Recovery is detected by successful writes, so a mostly read-only load needs a higher rate.
     double drawn = (choice.isMostlyReads() ? 20 : draw.any(4, 10, 20)) / election;
     double min = (choice.isMostlyReads() ? 10 : 4) / election;
-    if (cluster.profile() == Profile.BINARIES) {
+    if (cluster.profile() == ClusterProfile.BINARIES) {
       // Up to this load, most of their time goes to heartbeats and starts.
       return Math.ceil(
           Math.clamp(MAX_BINARY_OPERATIONS / (time.toMillis() / 1000.0), 3 / election, drawn));
     }
-    if (cluster.profile() == Profile.SERVERS) {
+    if (cluster.profile() == ClusterProfile.SERVERS) {
       // A request costs a whole server as much as many timers.
       return Math.ceil(draw.chance(10) ? drawn : (choice.isMostlyReads() ? 5 : 3) / election);
     }

@@ -58,7 +58,7 @@ final class LostQuorum {
                         draw.range(0.1, 1))));
     // A run of binaries begins with a leader.
     Condition start =
-        run.cluster().profile() == Profile.BINARIES
+        run.cluster().profile() == ClusterProfile.BINARIES
             ? Condition.NOW
             : Condition.of(Situation.NEW_LEADER);
     // The actor remains the first leader, even while there is none.

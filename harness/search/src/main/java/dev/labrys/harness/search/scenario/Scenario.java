@@ -19,8 +19,8 @@ public record Scenario(
     List<Need> needs,
     Function<ScenarioBuilder, Experiment> draw) {
 
-  /// How often a scenario is drawn with each [Profile], relative to the others. Simulated servers
-  /// draw a blend.
+  /// How often a scenario is drawn with each [ClusterProfile], relative to the others. Simulated
+  /// servers draw a blend.
   record Weight(int simulated, int fast, int slow) {
     /// The weight of a scenario that is worth one run in every hunt, and few more.
     static final Weight LOW = new Weight(1, 1, 1);
@@ -37,7 +37,8 @@ public record Scenario(
         case LIBRARY -> simulated;
         case SERVERS -> simulated + 2 * fast;
         case BINARIES ->
-            simulated / 2 + 2 * (Profile.ifReal(cluster.plan()) == Profile.FAST ? fast : slow);
+            simulated / 2
+                + 2 * (ClusterProfile.ifReal(cluster.plan()) == ClusterProfile.FAST ? fast : slow);
         case FAST -> fast;
         case SLOW -> slow;
       };

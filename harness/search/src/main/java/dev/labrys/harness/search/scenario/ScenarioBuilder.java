@@ -32,7 +32,7 @@ import java.util.function.Function;
 /// Makes a run from the steps that a scenario draws, by adding an ending, a load and a recovery
 /// bound. Times are in election timeouts.
 record ScenarioBuilder(
-    String name, long seed, Draw draw, DrawnCluster cluster, Profile.Timing timing) {
+    String name, long seed, Draw draw, DrawnCluster cluster, ClusterProfile.Timing timing) {
   /// The faults of a minority that end a run with a partial partition, if the drawn one can't.
   static final List<Fault> PARTIAL_PARTITIONS =
       List.of(KILL.on(MINORITY), ISOLATE.on(ONE).with(DIRECTION, INBOUND));
@@ -162,7 +162,7 @@ record ScenarioBuilder(
 
   private Experiment build(Plan plan, Client.Routing routing) {
     long faults = plan.ending().atNanos();
-    long quiet = Math.max(recoveryNanos(plan) * 13 / 10, faults * 3 / 10 + Profile.SECOND);
+    long quiet = Math.max(recoveryNanos(plan) * 13 / 10, faults * 3 / 10 + ClusterProfile.SECOND);
     if (cluster.hasVirtualTime()) {
       return build(plan, faults + quiet, routing);
     }

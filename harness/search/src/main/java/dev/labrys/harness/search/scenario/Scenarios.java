@@ -33,7 +33,7 @@ public final class Scenarios {
           LeaderLoss.KILLED_SUCCESSOR,
           Membership.SCENARIO,
           Mixed.SCENARIO,
-          Maintenance.SCENARIO,
+          CommandsScenario.SCENARIO,
           Failover.SCENARIO,
           StaleLeader.SCENARIO,
           PartialPartition.SCENARIO,

@@ -41,7 +41,7 @@ final class StaleLeader {
   private static Experiment draw(ScenarioBuilder run) {
     List<Step> steps = run.phases(phase -> steps(run, phase));
     // The usual load of simulated binaries is too light for a read to be in flight at each fault.
-    return run.cluster().profile() == Profile.BINARIES
+    return run.cluster().profile() == ClusterProfile.BINARIES
             && run.cluster().plan().operations().hasKeyValue()
             && run.draw().chance(75)
         ? LoadDraw.withConstantReads(run.healed(steps, run.end()))

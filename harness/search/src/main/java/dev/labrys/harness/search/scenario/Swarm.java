@@ -234,7 +234,7 @@ public final class Swarm {
   public Stream<Slot> slots(Seed seed) {
     List<Scenario> scenarios = scenarios();
     double[] weights = scenarios.stream().mapToDouble(each -> weights(each).sum()).toArray();
-    if (Profile.of(cluster).simulatesServers()) {
+    if (ClusterProfile.of(cluster).simulatesServers()) {
       limitHeaviest(weights);
     }
     long[] counts = new long[weights.length];
@@ -283,7 +283,7 @@ public final class Swarm {
             .orElseGet(() -> choice.anyOf(examples(scenario)));
     Draw draw = new Draw(root.stream("run"), drawn.plan().electionTimeout().toNanos());
     TestSettings testSettings = choices.testSettings().or(cluster.testSettings());
-    Profile.Timing timing = drawn.profile().timing(draw, drawn).with(testSettings);
+    ClusterProfile.Timing timing = drawn.profile().timing(draw, drawn).with(testSettings);
     List<String> drawnKeys =
         drawn.plan().settings().names().stream()
             .filter(key -> !cluster.settings().has(key))
@@ -314,13 +314,13 @@ public final class Swarm {
       ClusterPlan plan =
           cluster.running().isPresent() ? cluster : withSize(withSettings(draw), draw);
       return new DrawnCluster(
-          plan, plan.tested(), capabilities, plan.tolerances(), Profile.of(plan));
+          plan, plan.tested(), capabilities, plan.tolerances(), ClusterProfile.of(plan));
     });
   }
 
   private ClusterPlan withSize(ClusterPlan plan, Draw draw) {
     List<Integer> declared = cluster.tested().clusterSizes();
-    List<Integer> sizes = declared.isEmpty() ? Profile.sizes(plan) : declared;
+    List<Integer> sizes = declared.isEmpty() ? ClusterProfile.sizes(plan) : declared;
     return plan.with(nodes.orElseGet(() -> draw.anyOf(sizes)), plan.settings());
   }
 

@@ -188,7 +188,7 @@ final class CampaignTest {
     Files.writeString(folder.resolve("runs"), "not a directory");
 
     Tally tally =
-        new Hunt(executor(1), Monitor.NONE, true, Hunt.Shrinking.NONE)
+        new Hunt(executor(1), ProgressMonitor.NONE, true, Hunt.Shrinking.NONE)
             .perform(
                 PlannedRun.drawnFrom(swarm("mutant=applies-twice"), new Seed(1)), Deadline.none());
 
@@ -235,7 +235,7 @@ final class CampaignTest {
                 SimulatedRun.inMemory(failing),
                 found.violation().id(),
                 Deadline.none())
-            .shrink(Monitor.NONE)
+            .shrink(ProgressMonitor.NONE)
             .orElseThrow();
     Reproduction kept = Reproduction.write(executor, smallest, found.violation());
 

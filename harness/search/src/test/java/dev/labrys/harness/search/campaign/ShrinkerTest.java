@@ -69,9 +69,9 @@ final class ShrinkerTest {
   @Tag("night-random")
   void numberOfSimultaneousRunsDoesNotChangeTheResult() throws IOException {
     Optional<Experiment> alone =
-        shrinker(executor(Deployment.SIMULATION, 1), Deadline.none()).shrink(Monitor.NONE);
+        shrinker(executor(Deployment.SIMULATION, 1), Deadline.none()).shrink(ProgressMonitor.NONE);
     Optional<Experiment> together =
-        shrinker(executor(Deployment.SIMULATION, 3), Deadline.none()).shrink(Monitor.NONE);
+        shrinker(executor(Deployment.SIMULATION, 3), Deadline.none()).shrink(ProgressMonitor.NONE);
 
     assertThat(alone).isPresent().isEqualTo(together);
   }
@@ -104,7 +104,7 @@ final class ShrinkerTest {
                 original,
                 original.violations().getFirst().id(),
                 Deadline.none())
-            .shrink(Monitor.NONE)
+            .shrink(ProgressMonitor.NONE)
             .orElseThrow();
 
     assertThat(smallest.cluster().settings().assignments()).isEqualTo(kept);
@@ -129,7 +129,7 @@ final class ShrinkerTest {
                 original,
                 original.violations().getFirst().id(),
                 Deadline.none())
-            .shrink(Monitor.NONE)
+            .shrink(ProgressMonitor.NONE)
             .orElseThrow();
 
     assertThat(smallest.cluster().settings().assignments()).contains("reads=local");
@@ -140,7 +140,7 @@ final class ShrinkerTest {
     Shrinker shrinker =
         shrinker(executor(Deployment.SIMULATION, 1), Deadline.none().within(Duration.ZERO));
 
-    assertThat(shrinker.shrink(Monitor.NONE)).isEmpty();
+    assertThat(shrinker.shrink(ProgressMonitor.NONE)).isEmpty();
     assertThat(shrinker.state().runs()).isZero();
   }
 
@@ -151,7 +151,7 @@ final class ShrinkerTest {
     Deadline deadline = Deadline.none();
     Shrinker shrinker = shrinker(executor, deadline);
     FutureTask<Optional<Experiment>> shrinking =
-        new FutureTask<>(() -> shrinker.shrink(Monitor.NONE));
+        new FutureTask<>(() -> shrinker.shrink(ProgressMonitor.NONE));
 
     Thread.ofPlatform().name("shrinker").start(shrinking);
     Await.until(
@@ -170,7 +170,7 @@ final class ShrinkerTest {
     Files.writeString(folder.resolve("runs"), "not a directory");
     Shrinker shrinker = shrinker(executor(Deployment.PROCESSES, 1), Deadline.none());
 
-    assertThatThrownBy(() -> shrinker.shrink(Monitor.NONE))
+    assertThatThrownBy(() -> shrinker.shrink(ProgressMonitor.NONE))
         .hasMessageContaining("can't create a directory for runs");
   }
 

@@ -120,7 +120,7 @@ final class SwarmTest {
     // A quarter of the settings that etcd varies have a long timeout, so three quarters of the runs
     // do.
     assertThat(runs(swarm("etcd").only(List.of(slow)), 200))
-        .filteredOn(run -> Profile.of(run.cluster()) == Profile.SLOW)
+        .filteredOn(run -> ClusterProfile.of(run.cluster()) == ClusterProfile.SLOW)
         .hasSizeBetween(125, 175);
   }
 

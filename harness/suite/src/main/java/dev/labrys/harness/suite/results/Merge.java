@@ -2,7 +2,7 @@ package dev.labrys.harness.suite.results;
 
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.search.campaign.Monitor;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.Shard;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,7 +125,7 @@ public record Merge(SortedMap<Path, Results> shards) {
   }
 
   /// Returns the [#sum], and copies the saved runs to which it refers.
-  public Results copyTo(ResultsFolder target, Monitor monitor) throws IOException {
+  public Results copyTo(ResultsFolder target, ProgressMonitor monitor) throws IOException {
     // Shards may use the same names, so the sum is taken with whole paths.
     SortedMap<Path, Results> qualified = new TreeMap<>();
     for (Map.Entry<Path, Results> shard : shards.entrySet()) {

@@ -11,7 +11,7 @@ import java.util.List;
 final class MilestoneNotes {
   private MilestoneNotes() {}
 
-  static List<String> of(Scope scope, Coverage coverage) {
+  static List<String> of(CampaignScope scope, Coverage coverage) {
     if (scope.scenarios().isEmpty() || coverage.milestones().isEmpty()) {
       return List.of();
     }
@@ -39,7 +39,7 @@ final class MilestoneNotes {
     return notes;
   }
 
-  private static String advice(Milestone milestone, Scope scope) {
+  private static String advice(Milestone milestone, CampaignScope scope) {
     String scenario = Scenarios.reaching(milestone).name();
     if (scope.scenarios().stream().noneMatch(row -> row.name().equals(scenario))) {
       return "the scenario %s was not selected".formatted(scenario);

@@ -5,7 +5,7 @@ import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.engine.store.RunStore;
 import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.search.campaign.Finding;
-import dev.labrys.harness.search.campaign.Monitor;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.Survival;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +31,7 @@ public record Nights(List<Stored> all) {
 
   /// Reads the nights of a suite below `out`. One that can't be read must not prevent the next, so
   /// it is only logged.
-  public static Nights read(Path out, String suite, Monitor monitor) throws IOException {
+  public static Nights read(Path out, String suite, ProgressMonitor monitor) throws IOException {
     List<Stored> nights = new ArrayList<>();
     for (ResultsFolder folder :
         folders(out, suite).reversed().stream().limit(MAX_NIGHTS).toList()) {

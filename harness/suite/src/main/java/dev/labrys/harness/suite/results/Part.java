@@ -14,8 +14,13 @@ import java.util.stream.Stream;
 /// @param position its place among all parts, from 1
 /// @param sample the name of a saved run that shows why a combination has passed
 public record Part(
-    int position, Label label, Goal goal, Scope scope, Tally tally, Optional<String> sample) {
-  public Part(int position, Label label, Goal goal, Scope scope, Tally tally) {
+    int position,
+    Label label,
+    Goal goal,
+    CampaignScope scope,
+    Tally tally,
+    Optional<String> sample) {
+  public Part(int position, Label label, Goal goal, CampaignScope scope, Tally tally) {
     this(position, label, goal, scope, tally, Optional.empty());
   }
 

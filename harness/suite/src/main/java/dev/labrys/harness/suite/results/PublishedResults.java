@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/// The results of a hunt, a suite or a test, after [Publisher] has tried to write them.
+/// The results of a hunt, a suite or a test, after [ResultsPublisher] has tried to write them.
 ///
 /// @param attachments further reports, by the text of their links
 /// @param isSaved whether the results and their page were written

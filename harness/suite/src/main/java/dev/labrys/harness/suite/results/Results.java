@@ -57,7 +57,7 @@ public record Results(
 
   /// Returns the results of a hunt or a test.
   public static Results of(
-      Origin origin, Optional<Shard> shard, Scope scope, Tally tally, Deadline deadline) {
+      Origin origin, Optional<Shard> shard, CampaignScope scope, Tally tally, Deadline deadline) {
     Part part = new Part(1, new Part.Label(origin.name(), "", "", ""), Goal.CORRECT, scope, tally);
     return new Results(
         VERSION,

@@ -10,7 +10,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.host.ShellWords;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.engine.spec.KnownFindings;
-import dev.labrys.harness.engine.store.Replay;
+import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.Story;
@@ -268,7 +268,7 @@ public record Summarizer(
   }
 
   private Summary.Item item(Finding finding) {
-    Scope scope = Nights.partsWith(results, finding).getFirst().scope();
+    CampaignScope scope = Nights.partsWith(results, finding).getFirst().scope();
     List<Path> directories =
         finding.directories().stream()
             .flatMap(name -> folder.run(name).stream())
@@ -343,7 +343,7 @@ public record Summarizer(
         : Summary.Novelty.SIMILAR;
   }
 
-  private List<String> details(Finding finding, Scope scope) {
+  private List<String> details(Finding finding, CampaignScope scope) {
     List<String> details = new ArrayList<>();
     Finding.Labels labels = finding.labels();
     labels
@@ -380,7 +380,8 @@ public record Summarizer(
     return details;
   }
 
-  private List<Summary.Suggestion> steps(Finding finding, Scope scope, List<Path> directories) {
+  private List<Summary.Suggestion> steps(
+      Finding finding, CampaignScope scope, List<Path> directories) {
     List<Summary.Suggestion> steps = new ArrayList<>();
     Origin.Kind kind = results.origin().kind();
     if (!directories.isEmpty()) {
@@ -388,7 +389,7 @@ public record Summarizer(
       // A test runner starts Labrys in another directory than that of its user.
       Path run =
           kind == Origin.Kind.TEST ? directories.getLast() : display.apply(directories.getLast());
-      String replay = Replay.command("replay", run, options);
+      String replay = ReplayCommands.command("replay", run, options);
       boolean isRepeatable = scope.deployment().has(Guarantee.REPEATABLE);
       steps.add(new Summary.Suggestion("replay", replay));
       if (kind != Origin.Kind.TEST && finding.labels().cause().isEmpty()) {
@@ -401,10 +402,10 @@ public record Summarizer(
                 .containsKey(SimulatedSystem.FILE_SYSTEM_SETTING)) {
           steps.add(new Summary.Suggestion("debug", replay + " --debug"));
         }
-        steps.add(new Summary.Suggestion("shrink", Replay.command("shrink", run, options)));
+        steps.add(new Summary.Suggestion("shrink", ReplayCommands.command("shrink", run, options)));
       }
       if (kind != Origin.Kind.TEST && isRepeatable) {
-        steps.add(new Summary.Suggestion("keep", Replay.command("keep", run, options)));
+        steps.add(new Summary.Suggestion("keep", ReplayCommands.command("keep", run, options)));
       }
     }
     if (finding.isNew() && kind == Origin.Kind.HUNT) {
@@ -424,7 +425,7 @@ public record Summarizer(
           new Summary.Suggestion(
               "accept",
               "%s suite accept %s %s --issue URL --until DATE"
-                  .formatted(Replay.launcher(), ShellWords.quote(finding.id()), file)));
+                  .formatted(ReplayCommands.launcher(), ShellWords.quote(finding.id()), file)));
     }
     return steps;
   }

@@ -81,7 +81,7 @@ record SummaryTables(Results results) {
   private Table situations(Part part) {
     Map<String, Long> counts = part.tally().statistics().coverage().situations();
     List<List<Cell>> rows = new ArrayList<>();
-    for (Scope.Row situation : part.scope().situations()) {
+    for (CampaignScope.Row situation : part.scope().situations()) {
       long count = counts.getOrDefault(situation.name(), 0L);
       rows.add(
           row(
@@ -103,7 +103,7 @@ record SummaryTables(Results results) {
 
   private Table scenarios(Part part) {
     List<List<Cell>> rows = new ArrayList<>();
-    for (Scope.Row scenario : part.scope().scenarios()) {
+    for (CampaignScope.Row scenario : part.scope().scenarios()) {
       String name = scenario.name();
       rows.add(
           row(

@@ -204,8 +204,8 @@ final class CampaignOutcomeTest {
     Map<Integer, List<Sample>> runs =
         whole.runs().stream().collect(Collectors.groupingBy(_ -> random.nextInt(1, 4)));
     Origin origin = Origin.of(Origin.Kind.HUNT, "raft", "", List.of(), List.of());
-    Scope scope =
-        new Scope(
+    CampaignScope scope =
+        new CampaignScope(
             Deployment.SIMULATION, List.of(), List.of(), List.of(), List.of(), Optional.empty());
     SortedMap<Path, Results> shards = new TreeMap<>();
     for (int number = 1; number <= 3; number++) {

@@ -14,12 +14,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class MilestoneNotesTest {
-  private static final Scope HUNT =
-      new Scope(
+  private static final CampaignScope HUNT =
+      new CampaignScope(
           Deployment.PROCESSES,
           List.of(
-              new Scope.Row("lagging-follower", "", ""),
-              new Scope.Row("membership", "", "it needs at least 3 nodes")),
+              new CampaignScope.Row("lagging-follower", "", ""),
+              new CampaignScope.Row("membership", "", "it needs at least 3 nodes")),
           List.of(),
           List.of(),
           List.of(),
@@ -53,10 +53,10 @@ final class MilestoneNotesTest {
 
   @Test
   void givesNoAdviceAboutAScenarioThatWasNotSelected() {
-    Scope other =
-        new Scope(
+    CampaignScope other =
+        new CampaignScope(
             Deployment.PROCESSES,
-            List.of(new Scope.Row("failover", "", "")),
+            List.of(new CampaignScope.Row("failover", "", "")),
             List.of(),
             List.of(),
             List.of(),

@@ -15,8 +15,8 @@ import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.report.Summary.Novelty;
 import dev.labrys.harness.report.SummaryText;
 import dev.labrys.harness.search.campaign.Goal;
-import dev.labrys.harness.search.campaign.Monitor;
 import dev.labrys.harness.search.campaign.Performance;
+import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.Shard;
 import dev.labrys.harness.search.campaign.Statistics;
 import dev.labrys.harness.search.campaign.Tallies;
@@ -51,7 +51,7 @@ final class SummaryTest {
             shard.map(Shard::number).orElse(1),
             new Part.Label("raft", "3 nodes", "register", "kill"),
             Goal.CORRECT,
-            new Scope(
+            new CampaignScope(
                 Deployment.PROCESSES, List.of(), List.of(), List.of(), List.of(), Optional.empty()),
             tally);
     return Results.of(
@@ -75,7 +75,7 @@ final class SummaryTest {
   private Summary summarize(Tally... tallies) throws IOException {
     List<Summary> summaries = new ArrayList<>();
     for (Tally tally : tallies) {
-      Nights earlier = Nights.read(out, ORIGIN.name(), Monitor.NONE);
+      Nights earlier = Nights.read(out, ORIGIN.name(), ProgressMonitor.NONE);
       Results results = night(earlier.all().size(), Optional.empty(), true, tally);
       ResultsFolder folder = ResultsFolder.create(out, ORIGIN);
       folder.write(results, earlier, Map.of(), false);

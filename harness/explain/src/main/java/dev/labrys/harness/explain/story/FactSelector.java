@@ -1,0 +1,535 @@
+package dev.labrys.harness.explain.story;
+
+import dev.labrys.checker.result.Violation;
+import dev.labrys.harness.report.RunReport;
+import dev.labrys.harness.report.Story;
+import dev.labrys.history.Operation;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
+import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultEffect;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.RecordedFault;
+import dev.labrys.history.record.Timed;
+import dev.labrys.nemesis.FaultKind;
+import dev.labrys.sdk.node.Feature;
+import dev.labrys.sdk.node.Input;
+import dev.labrys.sdk.node.Summary;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Chooses the facts of a story: from the nodes' events if the run has them, and otherwise from its
+/// faults, leaders and operations alone.
+final class FactSelector {
+  private static final int MAX_STEPS = 15;
+  private static final int MAX_OPERATIONS = 4;
+  private static final int MAX_FAILED_OPERATIONS = 100;
+  private static final int MAX_COMPLAINTS = 3;
+  private static final int MAX_OTHER_FAULTS = 2;
+  private static final Comparator<Line> CLOSEST_FIRST =
+      Comparator.comparingInt(Line::rank).thenComparingLong(line -> -line.nanos());
+
+  /// If a run has no more faults than this, as after shrinking, each of them probably matters.
+  private static final int FEW_FAULTS = 5;
+
+  /// The time before a crash in which logged errors may explain it.
+  private static final long CRASH_NANOS = 100_000_000;
+
+  /// How long a fault is assumed to matter after it was healed.
+  private static final long AFTERMATH_NANOS = 2_000_000_000L;
+
+  /// The time before a livelock was detected in which its cycle is sought.
+  private static final long LIVELOCK_NANOS = 1_000_000;
+
+  /// The properties of the protocol whose evidence is within one node's code, so that no step adds
+  /// to it.
+  private static final Set<String> EXPLAINED_BY_STACKS = Set.of("No Deadlock", "No Busy Loop");
+
+  final Slice slice;
+  final List<Fact> notes = new ArrayList<>();
+
+  private final Facts facts;
+  private final Violation violation;
+  private final Execution execution;
+  private final List<Line> lines = new ArrayList<>();
+  private final Map<Moment, Story.Kind> kinds = new HashMap<>();
+  private final Map<Moment, List<Fact>> remarks = new HashMap<>();
+
+  FactSelector(Facts facts) {
+    this.facts = facts;
+    this.violation = facts.violation();
+    this.execution = facts.execution();
+    this.slice = new Slice(execution);
+    if (!EXPLAINED_BY_STACKS.contains(violation.property())) {
+      addViolation();
+      if (violation.kind().isLiveness() || !slice.indexes().isEmpty()) {
+        execution.estimatedBreach().ifPresent(this::explain);
+      }
+      slice.ranks().forEach(this::addMoment);
+      addFaults();
+      addLosses();
+      addFirstExit();
+      if (!execution.has(Feature.STATE) || slice.ranks().isEmpty()) {
+        addLeaders();
+      }
+      noteOtherFaults();
+      addNotes();
+    }
+    facts.events().entries(Entry.Configured.class).stream()
+        .filter(system -> !system.changed().isEmpty())
+        .forEach(system -> notes.add(new Fact.ChangedSettings(system.changed())));
+  }
+
+  /// Returns the closest lines, in no particular order. Of equally close ones, the latest are kept,
+  /// and a moment is kept together with its causes.
+  List<Line> steps() {
+    Set<Line> steps = new LinkedHashSet<>();
+    Causes causes = new Causes(execution);
+    for (Line line :
+        lines.stream().filter(line -> line.rank() <= Line.REMOTE).sorted(CLOSEST_FIRST).toList()) {
+      List<Moment> needed =
+          Optional.ofNullable(line.moment()).stream().flatMap(causes::of).toList();
+      List<Line> added =
+          Stream.concat(
+                  Stream.of(line), lines.stream().filter(other -> needed.contains(other.moment())))
+              .filter(each -> !steps.contains(each))
+              .distinct()
+              .toList();
+      if (!steps.contains(line) && steps.size() + added.size() <= MAX_STEPS) {
+        steps.addAll(added);
+      }
+    }
+    return List.copyOf(steps);
+  }
+
+  private void addViolation() {
+    List<Operation> all = facts.operations();
+    List<Operation> operations = all.subList(Math.max(0, all.size() - MAX_OPERATIONS), all.size());
+    if (violation.kind() == Violation.Kind.UNANSWERED_REQUEST) {
+      Entry.Unanswered request =
+          facts.events().all(Entry.Unanswered.class).stream()
+              .filter(each ->
+                  each.nanos() == violation.timeNanos()
+                      && violation.nodes().contains(each.entry().node()))
+              .findFirst()
+              .orElseThrow()
+              .entry();
+      slice.unanswered(facts.number(request.node()), facts.originNanos() + request.fromNanos());
+      addVerdict();
+    } else if (violation.kind().isLiveness()) {
+      addCycle(stallNanos());
+      notes.add(facts.results(stallNanos()));
+      facts.lastWrite().filter(write -> write.nanos() < stallNanos()).ifPresent(notes::add);
+    } else if (violation.kind() == Violation.Kind.LIVELOCK) {
+      addCycle(Math.max(0, violation.timeNanos() - LIVELOCK_NANOS));
+    } else if (violation.kind() == Violation.Kind.HANG
+        || violation.kind() == Violation.Kind.RESOURCE_EXHAUSTION) {
+      execution.lastActive().ifPresent(end -> slice.explain(end, List.of(), List.of(), Line.CAUSE));
+      addVerdict();
+    } else if (violation.kind() == Violation.Kind.DIVERGED_REPLICA) {
+      operations.forEach(write -> addOperation(write, Line.CAUSE));
+      addVerdict();
+    } else if (!operations.isEmpty()) {
+      for (int i = 0; i < operations.size(); i++) {
+        addOperation(operations.get(i), operations.size() - 1 - i);
+      }
+      addOrigin(operations.getLast(), all.subList(0, all.size() - operations.size()));
+      addFailedWrite(operations);
+      facts
+          .lostWrite()
+          .filter(write -> !operations.contains(write))
+          .ifPresent(write -> addOperation(write, Line.CAUSE));
+    } else {
+      addBreach();
+    }
+  }
+
+  /// Returns a time by which a stalled cluster has settled into its cycle.
+  private long stallNanos() {
+    return Math.max(0, violation.timeNanos() - facts.record().setup().recoveryNanos() * 2 / 3);
+  }
+
+  /// Adds the write whose value a read has returned.
+  private void addOrigin(Operation read, List<Operation> candidates) {
+    if (read.outcome() instanceof Outcome.Ok(Value value) && !value.isNil()) {
+      candidates.stream()
+          .filter(write -> write.input().equals(value))
+          .findFirst()
+          .ifPresent(write -> addOperation(write, Line.RELATED));
+    }
+  }
+
+  /// Adds the last operation on the same key that failed although it had been appended.
+  private void addFailedWrite(List<Operation> operations) {
+    facts.report().history().operations().reversed().stream()
+        .filter(operation ->
+            operation.outcome() instanceof Outcome.Failed
+                && operation.key().equals(operations.getLast().key())
+                && !operations.contains(operation))
+        .filter(operation ->
+            operation.returnTime() >= operations.getFirst().callTime()
+                && operation.returnTime() <= violation.timeNanos())
+        .limit(MAX_FAILED_OPERATIONS)
+        .filter(operation -> facts.attempts(operation).stream().anyMatch(slice::isAppended))
+        .findFirst()
+        .ifPresent(operation -> addOperation(operation, Line.CAUSE));
+  }
+
+  private void addOperation(Operation operation, int rank) {
+    Story.Kind kind = rank == Line.PROOF ? Story.Kind.VIOLATION : Story.Kind.EVENT;
+    Optional<Moment> reply = slice.operation(facts.attempts(operation), rank);
+    if (reply.isPresent()) {
+      slice.add(reply.get(), Line.PROOF);
+      kinds.merge(reply.get(), kind, (old, _) -> rank == Line.PROOF ? kind : old);
+      remark(reply.get(), facts.call(operation));
+    } else {
+      lines.add(new Line(Line.PROOF, facts.endNanos(operation), 0, kind, facts.call(operation)));
+    }
+  }
+
+  private void remark(Moment moment, Fact fact) {
+    remarks.computeIfAbsent(moment, _ -> new ArrayList<>()).add(fact);
+  }
+
+  /// Adds a violation that a single step proves.
+  private void addBreach() {
+    Optional<Execution.Breach> breach = execution.breach(violation.property());
+    // If the recording ends too early, its last event is not the violation.
+    Optional<Moment> last =
+        !execution.has(Feature.UNORDERED)
+                && execution.endNanos() == facts.originNanos() + violation.timeNanos()
+            ? execution.lastActive()
+            : Optional.empty();
+    Optional<Moment> found = breach.map(Execution.Breach::moment).or(() -> last);
+    if (found.isEmpty()) {
+      addVerdict();
+      return;
+    }
+    Moment end = found.get();
+    kinds.put(end, Story.Kind.VIOLATION);
+    if (breach.isPresent()) {
+      explain(breach.get());
+    } else {
+      // Nothing says what a crash depends on.
+      slice.explain(end, List.of(), List.of(end.after.log().lastIndex()), Line.PROOF);
+    }
+    if (violation.kind() == Violation.Kind.CRASH) {
+      remark(end, new Fact.Panic());
+    }
+  }
+
+  private void explain(Execution.Breach breach) {
+    if (breach.read() != 0) {
+      slice.request(breach.read(), breach.moment(), Line.CAUSE);
+    }
+    slice.explain(
+        breach.moment(), breach.violation().nodes(), breach.violation().indexes(), Line.PROOF);
+  }
+
+  private void addVerdict() {
+    lines.add(
+        new Line(
+            Line.PROOF,
+            violation.timeNanos(),
+            0,
+            Story.Kind.VIOLATION,
+            new Fact.Proven(violation)));
+  }
+
+  /// Adds the cycle in which the cluster is stuck, and how each node got into its state.
+  private void addCycle(long fromNanos) {
+    addVerdict();
+    if (!facts.hasSteps()) {
+      return;
+    }
+    long from = facts.originNanos() + fromNanos;
+    StuckCycle cycle = StuckCycle.of(execution, from, facts.report().run().nodes());
+    cycle
+        .steps()
+        .forEach((moment, alike) -> {
+          slice.ranks().put(moment, Line.CAUSE);
+          kinds.put(moment, Story.Kind.REPEATED);
+          remark(moment, new Fact.Repetition(alike, StuckCycle.isUnchanging(alike)));
+        });
+    cycle.gaps().stream()
+        .filter(gap -> gap.kind() == StuckCycle.Gap.Kind.NONE_SENT)
+        .forEach(gap -> addSilence(gap.from()));
+    if (!cycle.gaps().isEmpty()) {
+      notes.add(new Fact.Silence(fromNanos, cycle.gaps()));
+    }
+    execution
+        .until(execution.moments().getLast())
+        .filter(moment -> moment.nanos < from)
+        .findFirst()
+        .ifPresent(slice::lastProgress);
+  }
+
+  /// Adds the last request of a running node that has fallen silent, and its last contact with a
+  /// leader.
+  private void addSilence(int node) {
+    List<Moment> sinceStart =
+        execution.moments().reversed().stream()
+            .filter(moment -> moment.node == node)
+            .takeWhile(moment -> !moment.isCrash())
+            .toList();
+    Stream.<Predicate<Moment>>of(
+            moment -> moment.sends(Summary::isRequest),
+            moment -> moment.receives(Summary.Kind.APPEND_REQUEST))
+        .flatMap(test -> sinceStart.stream().filter(test).limit(1))
+        .forEach(moment -> slice.ranks().merge(moment, Line.RELATED, Math::min));
+  }
+
+  private void addMoment(Moment moment, int rank) {
+    long nanos = moment.nanos - facts.originNanos();
+    Story.Kind kind =
+        kinds.getOrDefault(moment, moment.isCrash() ? Story.Kind.FAULT : Story.Kind.EVENT);
+    boolean isKey = kinds.containsKey(moment);
+    Fact fact =
+        moment.isCrash()
+            ? facts.stop(moment)
+            : new Fact.Step(
+                moment, slice.actions(moment, !isKey), remarks.getOrDefault(moment, List.of()));
+    lines.add(
+        new Line(
+            isKey && kind != Story.Kind.REPEATED ? Line.ESSENTIAL : rank,
+            nanos,
+            moment.node,
+            kind,
+            fact));
+  }
+
+  /// Adds the faults that were active during the steps, or shortly before them.
+  private void addFaults() {
+    List<Line> core = lines.stream().filter(line -> line.rank() <= Line.RELATED).toList();
+    long from = core.stream().mapToLong(Line::nanos).min().orElseThrow();
+    long end = core.stream().mapToLong(Line::nanos).max().orElseThrow();
+    if (!facts.hasSteps() || execution.has(Feature.UNORDERED)) {
+      addTriggeredCrashes(from, end);
+    }
+    boolean isOnlyFault =
+        facts.events().faults().stream().filter(fault -> fault.overlaps(0, end)).count() == 1;
+    List<Fact.FaultChange> changes = facts.faults().changes(end, execution.newNodes);
+    for (Fact.FaultChange change : changes) {
+      if (!isRedundant(change)) {
+        int rank = isOnlyFault ? Line.ESSENTIAL : rank(change.recorded(), core, from);
+        // Without steps, nothing shows which fault matters, so one kind must not hide the others.
+        if (rank == Line.BACKGROUND && !facts.hasSteps() && isInSeries(change, changes, from)) {
+          rank = Line.REMOTE;
+        }
+        lines.add(new Line(rank, change.nanos(), 0, Story.Kind.FAULT, change));
+      }
+    }
+  }
+
+  /// Returns whether a fault is neither the first of its kind since `fromNanos`, nor the last.
+  private static boolean isInSeries(
+      Fact.FaultChange change, List<Fact.FaultChange> all, long fromNanos) {
+    LongSummaryStatistics starts =
+        all.stream()
+            .filter(other -> other.fault().kind() == change.fault().kind())
+            .mapToLong(other -> other.recorded().startNanos())
+            .filter(nanos -> nanos >= fromNanos)
+            .summaryStatistics();
+    long start = change.recorded().startNanos();
+    return starts.getMin() < start && start < starts.getMax();
+  }
+
+  /// Returns whether other lines tell the same. The beginning of a fault also gives its end.
+  private boolean isRedundant(Fact.FaultChange change) {
+    RecordedFault fault = change.recorded();
+    if (Faults.onlyStopsProcess(fault) && showsCrashOrStart(change.nanos())) {
+      return true;
+    }
+    if (fault.has(FaultEffect.CHANGES_MEMBERSHIP)
+        && shows(moment -> moment.input instanceof Input.SetMembers)) {
+      return true;
+    }
+    if (change.fault().kind() == FaultKind.SNAPSHOT
+        && lines.stream()
+            .map(Line::moment)
+            .anyMatch(moment ->
+                moment != null
+                    && moment.input instanceof Input.TakeSnapshot
+                    && moment.nanos == facts.originNanos() + change.nanos())) {
+      return true;
+    }
+    return change.isHealing() && !fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS);
+  }
+
+  private int rank(RecordedFault fault, List<Line> core, long fromNanos) {
+    boolean isInstant = fault.has(FaultEffect.INSTANTANEOUS);
+    long endNanos = isInstant ? fault.startNanos() : fault.healedNanos();
+    List<Line> during =
+        core.stream()
+            .filter(line -> fault.startNanos() <= line.nanos() && line.nanos() <= endNanos)
+            .toList();
+    if (!during.isEmpty()) {
+      // What the nodes did explains more than a fault that has ended, or that affects others.
+      boolean affectsProof =
+          during.stream()
+              .anyMatch(line ->
+                  line.rank() <= Line.PROOF
+                      && (line.node() == 0 || fault.targets(facts.name(line.node()))));
+      return affectsProof || !facts.hasSteps() ? Line.RELATED : Line.BACKGROUND;
+    }
+    boolean isRecent =
+        endNanos >= fromNanos - (isInstant || facts.hasSteps() ? 0 : AFTERMATH_NANOS);
+    return (isRecent ? Line.BACKGROUND : Line.REMOTE)
+        + (facts.hasSteps() && facts.events().faults().size() > FEW_FAULTS ? 1 : 0);
+  }
+
+  private boolean shows(Predicate<Moment> test) {
+    return lines.stream()
+        .filter(line -> line.rank() <= Line.RELATED)
+        .map(Line::moment)
+        .filter(Objects::nonNull)
+        .anyMatch(test);
+  }
+
+  private boolean showsCrashOrStart(long nanos) {
+    return lines.stream()
+        .filter(line -> line.nanos() == nanos && line.rank() <= Line.REMOTE)
+        .map(Line::moment)
+        .anyMatch(moment -> moment != null && (moment.isCrash() || moment.isStart()));
+  }
+
+  /// Adds the crashes that a trigger caused, whose times the nodes can't report.
+  private void addTriggeredCrashes(long from, long end) {
+    for (Timed<Entry.TriggerFired> fired : facts.events().all(Entry.TriggerFired.class)) {
+      long nanos = fired.nanos();
+      String node = fired.entry().node();
+      if (nanos <= end && !showsCrashOrStart(nanos)) {
+        lines.add(
+            new Line(
+                nanos >= from - AFTERMATH_NANOS ? Line.RELATED : Line.REMOTE,
+                nanos,
+                0,
+                Story.Kind.FAULT,
+                new Fact.Stop(
+                    node,
+                    null,
+                    facts.faults().causeOfStop(node, nanos),
+                    List.of(),
+                    OptionalLong.empty(),
+                    facts.fileOperation(node, nanos))));
+      }
+    }
+  }
+
+  /// A failed restart is certain only long after that.
+  private void addFirstExit() {
+    facts.events().all(Entry.Exited.class).stream()
+        .filter(exit ->
+            violation.kind() == Violation.Kind.FAILED_RESTART
+                && violation.nodes().contains(exit.entry().node()))
+        .findFirst()
+        .ifPresent(exit ->
+            lines.add(
+                new Line(
+                    Line.CAUSE,
+                    exit.nanos(),
+                    facts.number(exit.entry().node()),
+                    Story.Kind.EVENT,
+                    new Fact.Exit(exit.entry().node()))));
+  }
+
+  private void addLosses() {
+    execution.losses.forEach((start, changes) ->
+        lines.add(
+            new Line(
+                violation.nodes().contains(facts.name(start.node)) ? Line.CAUSE : Line.RELATED,
+                start.nanos - facts.originNanos(),
+                0,
+                Story.Kind.FAULT,
+                new Fact.Loss(start.node, changes))));
+  }
+
+  /// Adds the leaders that were observed by polling, from the one before the first step on.
+  private void addLeaders() {
+    long from =
+        lines.stream()
+            .filter(line -> line.rank() <= Line.PROOF)
+            .mapToLong(Line::nanos)
+            .min()
+            .orElseThrow();
+    List<RunReport.LeaderTerm> terms =
+        facts.report().leaderTerms().stream()
+            .filter(term ->
+                term.group().isEmpty() && term.interval().fromNanos() <= violation.timeNanos())
+            .toList();
+    Set<Fact> seen = new HashSet<>();
+    for (int i = 0; i < terms.size(); i++) {
+      RunReport.LeaderTerm term = terms.get(i);
+      boolean isCurrent = i + 2 >= terms.size() || terms.get(i + 1).interval().fromNanos() >= from;
+      Fact leader = new Fact.Leader(term.node(), term.term());
+      if (seen.add(leader)) {
+        lines.add(
+            new Line(
+                isCurrent ? Line.RELATED : Line.REMOTE,
+                term.interval().fromNanos(),
+                facts.number(term.node()),
+                Story.Kind.EVENT,
+                leader));
+      }
+    }
+  }
+
+  /// A reader would otherwise take the steps for those of a healthy cluster.
+  private void noteOtherFaults() {
+    List<Line> steps = steps();
+    List<Fact.FaultChange> omitted =
+        lines.stream()
+            .filter(line -> line.rank() <= Line.REMOTE && !steps.contains(line))
+            .sorted(CLOSEST_FIRST)
+            .<Fact.FaultChange>mapMulti((line, changes) -> {
+              if (line.fact() instanceof Fact.FaultChange change && !change.isHealing()) {
+                changes.accept(change);
+              }
+            })
+            .limit(MAX_OTHER_FAULTS)
+            .sorted(Comparator.comparingLong(Fact.FaultChange::nanos))
+            .toList();
+    if (!omitted.isEmpty()) {
+      notes.add(new Fact.OtherFaults(omitted));
+    }
+  }
+
+  private void addNotes() {
+    // The times of a real node's log are unknown.
+    if (facts.record().setup().has(Guarantee.EXACT_RECORD) && violation.kind().isLiveness()) {
+      facts
+          .complaints(_ -> true, stallNanos(), RunReport.Level.WARNING)
+          .limit(MAX_COMPLAINTS)
+          .forEach(notes::add);
+    } else if (execution.has(Feature.PROCESS)
+        && Set.of(Violation.Kind.CRASH, Violation.Kind.FAILED_RESTART).contains(violation.kind())) {
+      facts
+          .complaints(
+              violation.nodes()::contains,
+              facts.lastStopNanos() - CRASH_NANOS,
+              RunReport.Level.ERROR)
+          .limit(MAX_COMPLAINTS)
+          .forEach(notes::add);
+    }
+    if (execution.has(Feature.UNORDERED)) {
+      notes.add(execution.has(Feature.PROCESS) ? facts.fileSystem() : Fact.Caveat.NO_COMMON_CLOCK);
+    }
+    facts.faults().adversary(violation.timeNanos()).ifPresent(notes::add);
+    if (!execution.newNodes.isEmpty()) {
+      notes.add(new Fact.NewNodes(execution.newNodes));
+    }
+    notes.addAll(facts.estimates().notes());
+  }
+}
