@@ -101,7 +101,7 @@ final class KeepCommandTest {
   @Test
   void rejectsOtherFormatsAndUntrustedSystems() throws IOException {
     assertThat(replayEdited("\"labrys-test\" : 4", "$01").err())
-        .contains("it has format 31, not 3");
+        .contains("it has format 41, not 4");
     assertThat(replayEdited("labrys-raft", "evil.yaml").err()).contains("add --trust");
   }
 

@@ -181,7 +181,7 @@ final class RunCommandTest {
           --faults earthquake        | is not a fault; faults are
           --faults kill:speed=3      | kill has no option speed
           --nodes 0                  | the number of nodes must be between 1 and 15, not 0
-          --clients 0                | the number of clients must be between 1 and 10000, not 0
+          --clients 0                | clients: expected a number from 1 to 10000, not '0'
           --time 0s                  | a positive duration
           --deploy cloud             | 'cloud' is not one of processes, containers, simulation
           --deploy processes --image mine | --image requires containers, not processes
@@ -192,7 +192,7 @@ final class RunCommandTest {
           --links 8474           | or a URL, not 8474
           --links http://u@h:1   | expected the URL of a Toxiproxy server
           --deploy simulation --links http://127.0.0.1:9 | not supported in simulation
-          --links wires              | expected proxies, kernel
+          --links wires              | expected auto, proxies, kernel
           --deploy simulation --links kernel | not supported in simulation
           --faults missing.txt     | no such file
           """)

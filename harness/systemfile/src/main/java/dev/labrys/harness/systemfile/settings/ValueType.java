@@ -4,8 +4,10 @@ import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,20 +63,22 @@ public record ValueType<T>(
   }
 
   static <E extends Enum<E>> ValueType<E> oneOf(Class<E> type) {
-    List<String> names =
-        Stream.of(type.getEnumConstants())
-            .map(constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', '-'))
-            .toList();
+    Map<String, E> byName = new LinkedHashMap<>();
+    Function<E, String> name =
+        constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    Stream.of(type.getEnumConstants())
+        .forEach(constant -> byName.put(name.apply(constant), constant));
     return new ValueType<>(
         "NAME",
         type,
         text -> {
-          InvalidInputException.require(
-              names.contains(text),
-              "expected one of %s, not '%s'".formatted(String.join(", ", names), text));
-          return type.getEnumConstants()[names.indexOf(text)];
+          return Optional.ofNullable(byName.get(text))
+              .orElseThrow(() ->
+                  new InvalidInputException(
+                      "expected one of %s, not '%s'"
+                          .formatted(String.join(", ", byName.keySet()), text)));
         },
-        constant -> names.get(constant.ordinal()));
+        name);
   }
 
   /// Parses a number such as `7.5`, `100k` or `1M`.
