@@ -135,7 +135,7 @@ final class CommandFaults {
   private Runbook.Command draw(Runbook.Declaration name, TargetResolver random)
       throws MissedException {
     Map<String, List<Runbook.Command>> families =
-        Runbook.of(cluster).commands().stream()
+        cluster.runbook().commands().stream()
             .filter(command -> name.selects(command.declared()))
             .collect(
                 Collectors.groupingBy(
@@ -150,12 +150,12 @@ final class CommandFaults {
     timeline.perform(
         own.isNodeHalted ? own.node.name() : "%s on %s".formatted(own.command.declared(), own.node),
         Reconciler.TIMEOUT + timeoutNanos() + cluster.constraints().maxRestartDelay().toNanos(),
-        () -> task.perform(cluster.as(Cluster.Operated.class).access(own.node)),
+        () -> task.perform(cluster.access(own.node)),
         onDone);
   }
 
   private long timeoutNanos() {
-    return Runbook.of(cluster).timeout().toNanos();
+    return cluster.runbook().timeout().toNanos();
   }
 
   private void afterCommand(Active own, Optional<Exception> failure) {

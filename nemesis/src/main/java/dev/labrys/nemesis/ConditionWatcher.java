@@ -101,8 +101,7 @@ final class ConditionWatcher implements PlanEnvironment.Watch {
     }
     return Observation.of(
         statuses,
-        statuses.size() == nodes.size()
-            && !(cluster instanceof Cluster.Stepping steps && steps.owesReplies()),
+        statuses.size() == nodes.size() && !cluster.owesReplies(),
         operations.getAsLong());
   }
 }

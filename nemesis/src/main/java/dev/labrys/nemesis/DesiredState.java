@@ -28,18 +28,19 @@ import java.util.TreeSet;
 /// @param links the impaired links
 /// @param members the voters of the cluster
 record DesiredState(
-    SortedMap<NodeId, Node> nodes,
+    SortedMap<NodeId, DesiredNode> nodes,
     Map<DirectedLink, LinkState> links,
     SortedSet<NodeId> members,
     SortedSet<NodeId> learners,
     List<Tactic> tactics) {
 
   /// The desired state of a node.
-  record Node(ProcessState process, NodeConditions conditions) {
-    static final Node DEFAULT = new Node(ProcessState.RUNNING, NodeConditions.DEFAULT);
+  record DesiredNode(ProcessState process, NodeConditions conditions) {
+    static final DesiredNode DEFAULT =
+        new DesiredNode(ProcessState.RUNNING, NodeConditions.DEFAULT);
 
-    private Node and(Node other) {
-      return new Node(
+    private DesiredNode and(DesiredNode other) {
+      return new DesiredNode(
           process.compareTo(other.process) > 0 ? process : other.process,
           conditions.and(other.conditions));
     }
@@ -89,7 +90,8 @@ record DesiredState(
   int untouched(List<NodeId> among) {
     List<NodeId> healthy =
         nodes.entrySet().stream()
-            .filter(node -> node.getValue().equals(Node.DEFAULT) && members.contains(node.getKey()))
+            .filter(node ->
+                node.getValue().equals(DesiredNode.DEFAULT) && members.contains(node.getKey()))
             .map(Map.Entry::getKey)
             .filter(node -> among.contains(node) && !links.containsKey(DirectedLink.toNode(node)))
             .toList();
@@ -117,7 +119,7 @@ record DesiredState(
   /// Combines the effects of faults.
   static final class Builder {
     private final List<NodeId> all;
-    private final TreeMap<NodeId, Node> nodes = new TreeMap<>();
+    private final TreeMap<NodeId, DesiredNode> nodes = new TreeMap<>();
     private final Map<DirectedLink, LinkState> links = new LinkedHashMap<>();
     private final TreeSet<NodeId> members;
     private final TreeSet<NodeId> learners = new TreeSet<>();
@@ -126,24 +128,24 @@ record DesiredState(
     private Builder(List<NodeId> all) {
       this.all = all;
       this.members = new TreeSet<>(all);
-      all.forEach(node -> nodes.put(node, Node.DEFAULT));
+      all.forEach(node -> nodes.put(node, DesiredNode.DEFAULT));
     }
 
     void setProcess(SortedSet<NodeId> targets, ProcessState process) {
-      change(targets, new Node(process, NodeConditions.DEFAULT));
+      change(targets, new DesiredNode(process, NodeConditions.DEFAULT));
     }
 
     void setConditions(SortedSet<NodeId> targets, NodeConditions conditions) {
-      change(targets, new Node(ProcessState.RUNNING, conditions));
+      change(targets, new DesiredNode(ProcessState.RUNNING, conditions));
     }
 
     /// Damages the files of the nodes, which stay down until the fault is healed.
     void damage(SortedSet<NodeId> targets, NodeFiles files) {
-      change(targets, new Node(ProcessState.KILLED, NodeConditions.DEFAULT.with(files)));
+      change(targets, new DesiredNode(ProcessState.KILLED, NodeConditions.DEFAULT.with(files)));
     }
 
-    private void change(SortedSet<NodeId> targets, Node state) {
-      requireNamed(targets).forEach(node -> nodes.merge(node, state, Node::and));
+    private void change(SortedSet<NodeId> targets, DesiredNode state) {
+      requireNamed(targets).forEach(node -> nodes.merge(node, state, DesiredNode::and));
     }
 
     void cutClients(SortedSet<NodeId> targets) {

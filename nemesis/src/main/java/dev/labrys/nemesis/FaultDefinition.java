@@ -54,12 +54,12 @@ final class FaultDefinition {
     void send(Cluster cluster, Set<NodeId> targets) throws IOException;
 
     static void transfer(Cluster cluster, Set<NodeId> targets) throws IOException {
-      cluster.as(Cluster.Leadership.class).transfer(targets.iterator().next());
+      cluster.transfer(targets.iterator().next());
     }
 
     static void campaign(Cluster cluster, Set<NodeId> targets) throws IOException {
       for (NodeId node : targets) {
-        cluster.as(Cluster.Stepping.class).campaign(node);
+        cluster.campaign(node);
       }
     }
 
@@ -71,7 +71,7 @@ final class FaultDefinition {
       List<IOException> refusals = new ArrayList<>();
       for (NodeId node : targets) {
         try {
-          cluster.as(Cluster.Snapshots.class).takeSnapshot(node);
+          cluster.takeSnapshot(node);
         } catch (IOException e) {
           refusals.add(e);
         }

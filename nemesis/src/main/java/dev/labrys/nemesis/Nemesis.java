@@ -331,9 +331,7 @@ public final class Nemesis {
       throw new MissedException("the target has not been restarted yet");
     }
     // Removals that can't be superseded would queue up faster than a server accepts them.
-    if (fault.changesMembers()
-        && cluster.as(Cluster.Membership.class).completesRemovals()
-        && reconciler.isChangingMembers()) {
+    if (fault.changesMembers() && cluster.completesRemovals() && reconciler.isChangingMembers()) {
       throw new MissedException("an earlier membership change is still in progress");
     }
     if (!fault.changesMembers() && isBacklogged(fault)) {
@@ -394,8 +392,7 @@ public final class Nemesis {
   private void afterInjection(int entry, Fault fault, List<String> failures) {
     boolean isOnTime = inForce.containsKey(entry);
     String reason = String.join("; ", failures);
-    boolean mayBeSuperseded =
-        fault.changesMembers() && !cluster.as(Cluster.Membership.class).completesRemovals();
+    boolean mayBeSuperseded = fault.changesMembers() && !cluster.completesRemovals();
     if (!isOnTime && (mayBeSuperseded || !failures.isEmpty())) {
       report(
           entry,

@@ -68,12 +68,12 @@ final class PlanInterpreter {
   /// A step at its position in the plan, such as `2.1`, which names its random stream.
   ///
   /// @param bindings the targets that the nearest enclosing condition has resolved
-  private record Node(String path, Plan.Step step, Map<Target, Target> bindings) {
-    Node with(Map<Target, Target> others) {
-      return others.isEmpty() ? this : new Node(path, step, others);
+  private record BoundStep(String path, Plan.Step step, Map<Target, Target> bindings) {
+    BoundStep with(Map<Target, Target> others) {
+      return others.isEmpty() ? this : new BoundStep(path, step, others);
     }
 
-    List<Node> children() {
+    List<BoundStep> children() {
       return number(path + ".", Plan.parts(step.task()), bindings);
     }
   }
@@ -86,10 +86,10 @@ final class PlanInterpreter {
         .orElse(fault);
   }
 
-  private static List<Node> number(
+  private static List<BoundStep> number(
       String prefix, List<Plan.Step> steps, Map<Target, Target> bindings) {
     return IntStream.range(0, steps.size())
-        .mapToObj(i -> new Node(prefix + (i + 1), steps.get(i), bindings))
+        .mapToObj(i -> new BoundStep(prefix + (i + 1), steps.get(i), bindings))
         .toList();
   }
 
@@ -151,7 +151,7 @@ final class PlanInterpreter {
     }
   }
 
-  private void sequence(List<Node> nodes, long time, LongConsumer onDone) {
+  private void sequence(List<BoundStep> nodes, long time, LongConsumer onDone) {
     if (nodes.isEmpty()) {
       onDone.accept(time);
     } else {
@@ -159,13 +159,13 @@ final class PlanInterpreter {
     }
   }
 
-  private void step(Node node, long time, LongConsumer onDone) {
+  private void step(BoundStep node, long time, LongConsumer onDone) {
     PlanEnvironment.Watch watch = environment.watch(node.step().condition());
     repeat(node, watch, 0, Math.max(time, node.step().atNanos()), onDone);
   }
 
   private void repeat(
-      Node node, PlanEnvironment.Watch watch, long done, long time, LongConsumer onDone) {
+      BoundStep node, PlanEnvironment.Watch watch, long done, long time, LongConsumer onDone) {
     Plan.Repetition repetition = node.step().repetition();
     if (time >= repetition.untilNanos()) {
       environment.at(time, () -> onDone.accept(time));
@@ -187,7 +187,7 @@ final class PlanInterpreter {
   }
 
   private void await(
-      Node node, PlanEnvironment.Watch watch, long done, long time, LongConsumer onDone) {
+      BoundStep node, PlanEnvironment.Watch watch, long done, long time, LongConsumer onDone) {
     long timeout = saturatedAdd(time, node.step().withinNanos());
     long deadline = Math.min(timeout, node.step().repetition().untilNanos());
     watch.await(
@@ -217,7 +217,7 @@ final class PlanInterpreter {
   }
 
   private void perform(
-      Node node, PlanEnvironment.Watch watch, long done, long start, LongConsumer onDone) {
+      BoundStep node, PlanEnvironment.Watch watch, long done, long start, LongConsumer onDone) {
     Plan.Repetition repetition = node.step().repetition();
     perform(
         node,
@@ -233,7 +233,7 @@ final class PlanInterpreter {
         });
   }
 
-  private void perform(Node node, long time, LongConsumer onDone) {
+  private void perform(BoundStep node, long time, LongConsumer onDone) {
     switch (node.step().task()) {
       case Plan.Task.Wait(TimeRange length) -> onDone.accept(time + draw(node, length));
       case Plan.Task.Sequence _ -> sequence(node.children(), time, onDone);
@@ -256,7 +256,7 @@ final class PlanInterpreter {
     }
   }
 
-  private void inject(Node node, Plan.Task.Inject inject, long time, LongConsumer onDone) {
+  private void inject(BoundStep node, Plan.Task.Inject inject, long time, LongConsumer onDone) {
     if (isOver) {
       return;
     }
@@ -295,7 +295,7 @@ final class PlanInterpreter {
     }
   }
 
-  private int begin(Node node, Fault fault, long time) {
+  private int begin(BoundStep node, Fault fault, long time) {
     faults++;
     if (faults > Plan.MAX_FAULTS) {
       environment.skip(
@@ -342,7 +342,7 @@ final class PlanInterpreter {
         });
   }
 
-  private RandomGenerator random(Node node) {
+  private RandomGenerator random(BoundStep node) {
     return stream("plan " + node.path());
   }
 
@@ -350,16 +350,16 @@ final class PlanInterpreter {
     return randoms.computeIfAbsent(name, seed::stream);
   }
 
-  private long draw(Node node, TimeRange length) {
+  private long draw(BoundStep node, TimeRange length) {
     return length.draw(random(node));
   }
 
-  private Node draw(Node node, List<Plan.Choice> choices) {
+  private BoundStep draw(BoundStep node, List<Plan.Choice> choices) {
     int drawn = random(node).nextInt(choices.stream().mapToInt(Plan.Choice::weight).sum());
     for (int i = 0; i < choices.size(); i++) {
       drawn -= choices.get(i).weight();
       if (drawn < 0) {
-        return new Node(node.path() + "." + (i + 1), choices.get(i).step(), node.bindings());
+        return new BoundStep(node.path() + "." + (i + 1), choices.get(i).step(), node.bindings());
       }
     }
     throw new IllegalStateException("the drawn number exceeds the total weight");

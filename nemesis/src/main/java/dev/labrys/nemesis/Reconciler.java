@@ -3,7 +3,6 @@ package dev.labrys.nemesis;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.history.record.Entry.AdminOperation;
 import dev.labrys.history.record.FaultEffect;
@@ -169,8 +168,8 @@ final class Reconciler {
       setMembers(_ -> {});
     }
     for (NodeId node : desired.nodes().keySet()) {
-      DesiredState.Node state = state(node);
-      boolean isAffected = !DesiredState.Node.DEFAULT.equals(own.nodes().get(node));
+      DesiredState.DesiredNode state = state(node);
+      boolean isAffected = !DesiredState.DesiredNode.DEFAULT.equals(own.nodes().get(node));
       if (!state.equals(before.nodes().get(node))) {
         if (state.process() != DesiredState.ProcessState.RUNNING
             && state.process() != DesiredState.ProcessState.PAUSED) {
@@ -215,7 +214,7 @@ final class Reconciler {
 
   /// Restarts `node` if it has exited although it should run.
   void revive(NodeId node, Consumer<Optional<Exception>> result) {
-    DesiredState.Node state = state(node);
+    DesiredState.DesiredNode state = state(node);
     if (shouldServe(node)) {
       set(node, () -> reconcile(node, state), result);
     } else {
@@ -257,11 +256,11 @@ final class Reconciler {
   private long nodeTimeout() {
     return TIMEOUT
         + cluster.constraints().maxRestartDelay().toNanos()
-        + Runbook.of(cluster).startTimeout().map(Duration::toNanos).orElse(0L);
+        + cluster.runbook().startTimeout().map(Duration::toNanos).orElse(0L);
   }
 
-  private DesiredState.Node state(NodeId node) {
-    return desired.nodes().getOrDefault(node, DesiredState.Node.DEFAULT);
+  private DesiredState.DesiredNode state(NodeId node) {
+    return desired.nodes().getOrDefault(node, DesiredState.DesiredNode.DEFAULT);
   }
 
   private void setNetwork(Consumer<Optional<Exception>> result) {
@@ -273,9 +272,7 @@ final class Reconciler {
         TIMEOUT,
         () -> {
           cluster.network(state.links());
-          if (cluster instanceof Cluster.Stepping || !state.tactics().isEmpty()) {
-            cluster.as(Cluster.Stepping.class).setTactics(state.tactics());
-          }
+          cluster.setTactics(state.tactics());
           evidence.afterNetworkChange();
         },
         failure -> {
@@ -309,7 +306,7 @@ final class Reconciler {
         TIMEOUT,
         () -> {
           hasLeader.set(cluster.leader().isPresent());
-          isConfirmed.set(cluster.as(Cluster.Membership.class).members(members, state.learners()));
+          isConfirmed.set(cluster.members(members, state.learners()));
         },
         failure -> {
           if (hasLeader.get()) {
@@ -365,7 +362,7 @@ final class Reconciler {
 
   /// Drives a node to `state` from any state; actions that do not apply have no effect. A node that
   /// must stop is stopped first, because it may be unresponsive.
-  private void reconcile(NodeId node, DesiredState.Node state) throws IOException {
+  private void reconcile(NodeId node, DesiredState.DesiredNode state) throws IOException {
     switch (state.process()) {
       case RUNNING -> {
         evidence.beforeStart(node);
@@ -405,7 +402,8 @@ final class Reconciler {
         && storage.mayHaveDisabledItself(node);
   }
 
-  private void halt(NodeId node, NodeAction action, DesiredState.Node state) throws IOException {
+  private void halt(NodeId node, NodeAction action, DesiredState.DesiredNode state)
+      throws IOException {
     cluster.act(action, node);
     evidence.afterHalt(node);
     cluster.setConditions(node, state.conditions());
@@ -414,10 +412,10 @@ final class Reconciler {
   /// Restores a node, and restarts it if that fails.
   private void heal(NodeId node) throws IOException {
     try {
-      reconcile(node, DesiredState.Node.DEFAULT);
+      reconcile(node, DesiredState.DesiredNode.DEFAULT);
     } catch (IOException e) {
       cluster.act(NodeAction.KILL, node);
-      reconcile(node, DesiredState.Node.DEFAULT);
+      reconcile(node, DesiredState.DesiredNode.DEFAULT);
     }
   }
 

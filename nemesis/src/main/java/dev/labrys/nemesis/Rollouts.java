@@ -68,7 +68,7 @@ final class Rollouts {
     this.cluster = cluster;
     this.groups = groups;
     this.timeline = timeline;
-    this.common = Runbook.of(cluster).initial();
+    this.common = cluster.runbook().initial();
   }
 
   void add(Request request) {
@@ -106,13 +106,13 @@ final class Rollouts {
     } else {
       boolean isFirst = obstacle.isEmpty() && allHave(release.other());
       perform(
-          isFirst ? Runbook.of(cluster).version(release).before() : List.of(),
+          isFirst ? cluster.runbook().version(release).before() : List.of(),
           () -> restart(request, request.entry(), pending));
     }
   }
 
   private Release releaseOf(NodeId node) {
-    Release initial = Runbook.of(cluster).initial();
+    Release initial = cluster.runbook().initial();
     return changed.contains(node) ? initial.other() : initial;
   }
 
@@ -123,7 +123,7 @@ final class Rollouts {
   /// Performs the vendor's steps. Going on without them would blame the system for an unsupported
   /// procedure.
   private void perform(List<Runbook.Step> steps, Runnable next) {
-    Runbook runbook = Runbook.of(cluster);
+    Runbook runbook = cluster.runbook();
     timeline.perform(
         LANE,
         Reconciler.TIMEOUT + 2 * runbook.timeout().toNanos(),
@@ -161,7 +161,7 @@ final class Rollouts {
     if (!changed.remove(node)) {
       changed.add(node);
     }
-    cluster.as(Cluster.Operated.class).select(node, request.release());
+    cluster.select(node, request.release());
     Runnable next =
         pending.size() == 1
             ? () -> complete(request.release())
@@ -173,7 +173,7 @@ final class Rollouts {
           if (!failures.isEmpty()) {
             fail(node + " could not be restarted");
           }
-          long startNanos = Runbook.of(cluster).startTimeout().orElse(Duration.ZERO).toNanos();
+          long startNanos = cluster.runbook().startTimeout().orElse(Duration.ZERO).toNanos();
           awaitRejoin(node, timeline.nowNanos() + Math.max(MAX_REJOIN_NANOS, startNanos), next);
         });
   }
@@ -189,7 +189,7 @@ final class Rollouts {
                     && (hasStatus
                         ? cluster.status(node).isPresent() && cluster.leader().isPresent()
                         : !cluster.servingNodes().contains(node)
-                            || cluster.as(Cluster.Operated.class).access(node).acceptsClients())
+                            || cluster.access(node).acceptsClients())
                     && groups.hasLeadersFor(node)),
         _ -> {
           if (hasRejoined.get() || obstacle.isPresent() || timeline.nowNanos() >= deadlineNanos) {
@@ -207,7 +207,7 @@ final class Rollouts {
     boolean hasMoved = obstacle.isEmpty() && common != release && allHave(release);
     if (hasMoved) {
       common = release;
-      steps.addAll(Runbook.of(cluster).version(release).after());
+      steps.addAll(cluster.runbook().version(release).after());
     }
     if (!steps.isEmpty()) {
       steps.addFirst(

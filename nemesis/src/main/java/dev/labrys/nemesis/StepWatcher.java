@@ -26,25 +26,23 @@ final class StepWatcher implements PlanEnvironment.Watch {
   @Override
   public void await(long deadlineNanos, Consumer<Boolean> onDone) {
     AtomicBoolean isDone = new AtomicBoolean();
-    cluster
-        .as(Cluster.Stepping.class)
-        .afterNext(
-            condition.situation(),
-            (actor, peer) ->
-                environment.at(
-                    environment.nowNanos(),
-                    () -> {
-                      if (!isDone.getAndSet(true)) {
-                        bindings =
-                            Map.of(
-                                Target.Role.ACTOR,
-                                Target.of(List.of(actor)),
-                                Target.Role.PEER,
-                                Target.of(List.of(peer)));
-                        recorder.accept(new Entry.ConditionMet(condition.toString()));
-                        onDone.accept(true);
-                      }
-                    }));
+    cluster.afterNext(
+        condition.situation(),
+        (actor, peer) ->
+            environment.at(
+                environment.nowNanos(),
+                () -> {
+                  if (!isDone.getAndSet(true)) {
+                    bindings =
+                        Map.of(
+                            Target.Role.ACTOR,
+                            Target.of(List.of(actor)),
+                            Target.Role.PEER,
+                            Target.of(List.of(peer)));
+                    recorder.accept(new Entry.ConditionMet(condition.toString()));
+                    onDone.accept(true);
+                  }
+                }));
     environment.at(
         deadlineNanos,
         () -> {

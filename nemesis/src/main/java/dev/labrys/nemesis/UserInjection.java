@@ -127,7 +127,7 @@ final class UserInjection implements NodeFault.Injection {
 
     ExposedNode(NodeId id) {
       this.id = id;
-      this.access = cluster.as(Cluster.Operated.class).access(id);
+      this.access = cluster.access(id);
     }
 
     @Override
@@ -174,7 +174,7 @@ final class UserInjection implements NodeFault.Injection {
                           ? word.replace("{pid}", Long.toString(setup.pid()))
                           : word)
                   .toList(),
-          Runbook.of(cluster).timeout());
+          cluster.runbook().timeout());
     }
 
     @Override

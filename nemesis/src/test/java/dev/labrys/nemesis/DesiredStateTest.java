@@ -28,7 +28,7 @@ final class DesiredStateTest {
     return node(node, desired(faults)).process();
   }
 
-  private static DesiredState.Node node(NodeId node, DesiredState desired) {
+  private static DesiredState.DesiredNode node(NodeId node, DesiredState desired) {
     return Objects.requireNonNull(desired.nodes().get(node));
   }
 
@@ -37,7 +37,7 @@ final class DesiredStateTest {
     assertThat(desired().links()).isEmpty();
     assertThat(desired().nodes())
         .containsOnlyKeys(N1, N2, N3)
-        .allSatisfy((_, state) -> assertThat(state).isEqualTo(DesiredState.Node.DEFAULT));
+        .allSatisfy((_, state) -> assertThat(state).isEqualTo(DesiredState.DesiredNode.DEFAULT));
   }
 
   @Test
@@ -151,7 +151,7 @@ final class DesiredStateTest {
             NodeConditions.DEFAULT
                 .with(WallClock.ahead(3_000_000_000L))
                 .with(NodeConditions.Disk.FULL));
-    assertThat(desired.nodes().get(N2)).isEqualTo(DesiredState.Node.DEFAULT);
+    assertThat(desired.nodes().get(N2)).isEqualTo(DesiredState.DesiredNode.DEFAULT);
   }
 
   @Test

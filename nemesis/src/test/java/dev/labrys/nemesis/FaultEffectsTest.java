@@ -109,7 +109,7 @@ final class FaultEffectsTest {
     return effects;
   }
 
-  private static void addEffects(DesiredState.Node node, Set<FaultEffect> effects) {
+  private static void addEffects(DesiredState.DesiredNode node, Set<FaultEffect> effects) {
     NodeConditions conditions = node.conditions();
     effects.addAll(
         switch (node.process()) {

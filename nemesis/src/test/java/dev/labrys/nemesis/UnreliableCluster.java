@@ -26,8 +26,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /// A cluster that fails some operations on demand.
-final class UnreliableCluster
-    implements Cluster, Cluster.Leadership, Cluster.Membership, Cluster.Operated, Cluster.Stepping {
+final class UnreliableCluster implements Cluster {
   private final Cluster cluster;
   private Map<DirectedLink, LinkState> links = Map.of();
   private int refusals;
@@ -169,13 +168,13 @@ final class UnreliableCluster
   @Override
   public void transfer(NodeId node) throws IOException {
     maybeFail();
-    cluster.as(Leadership.class).transfer(node);
+    cluster.transfer(node);
   }
 
   @Override
   public boolean members(SortedSet<NodeId> voters, SortedSet<NodeId> learners) throws IOException {
     maybeFail();
-    return cluster.as(Membership.class).members(voters, learners);
+    return cluster.members(voters, learners);
   }
 
   @Override
@@ -199,22 +198,22 @@ final class UnreliableCluster
 
   @Override
   public void afterNext(Optional<Situation> situation, BiConsumer<NodeId, NodeId> listener) {
-    cluster.as(Stepping.class).afterNext(situation, listener);
+    cluster.afterNext(situation, listener);
   }
 
   @Override
   public void setTactics(List<Tactic> tactics) {
-    cluster.as(Stepping.class).setTactics(tactics);
+    cluster.setTactics(tactics);
   }
 
   @Override
   public void campaign(NodeId node) throws IOException {
-    cluster.as(Stepping.class).campaign(node);
+    cluster.campaign(node);
   }
 
   @Override
   public boolean owesReplies() {
-    return cluster.as(Stepping.class).owesReplies();
+    return cluster.owesReplies();
   }
 
   @Override

@@ -29,27 +29,19 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// A [Simulation] behind the interface of a real cluster. Its methods take no virtual time.
-public final class SimCluster
-    implements Cluster,
-        Cluster.Leadership,
-        Cluster.Membership,
-        Cluster.Snapshots,
-        Cluster.Storage,
-        Cluster.Triggers,
-        Cluster.Stepping,
-        Cluster.Remarks {
+public final class SimCluster implements Cluster, Cluster.Storage, Cluster.Remarks {
   static final String NO_PACKETS = "the simulated network carries messages, not packets";
 
   private final Simulation simulation;
   private final Capabilities capabilities;
-  private final Map<NodeId, Machine> machines = new LinkedHashMap<>();
+  private final Map<NodeId, FaultyNode> machines = new LinkedHashMap<>();
   private final CrashPoints crashPoints = new CrashPoints();
   private final List<String> remarks = new ArrayList<>();
   private Consumer<NodeId> onTriggeredCrash = _ -> {};
   private Consumer<NodeId> onRepair = _ -> {};
   private MembershipChange change = new MembershipChange(List.of(), List.of());
 
-  private record Machine(SimNode node, FileFaults files, CrashFaults crashes) {}
+  private record FaultyNode(SimNode node, FileFaults files, CrashFaults crashes) {}
 
   /// The latest requested set of voters.
   private static final class MembershipChange {
@@ -74,7 +66,7 @@ public final class SimCluster
       NodeId id = NodeId.numbered(node.number());
       CrashFaults crashes =
           new CrashFaults(simulation, node, crashPoints, () -> onTriggeredCrash.accept(id));
-      machines.put(id, new Machine(node, new FileFaults(node), crashes));
+      machines.put(id, new FaultyNode(node, new FileFaults(node), crashes));
     }
   }
 
@@ -153,8 +145,8 @@ public final class SimCluster
     return capabilities;
   }
 
-  private Machine machine(NodeId id) {
-    Machine machine = machines.get(id);
+  private FaultyNode machine(NodeId id) {
+    FaultyNode machine = machines.get(id);
     if (machine == null) {
       throw new IllegalArgumentException(
           "unknown node %s; the nodes are %s".formatted(id, nodes()));

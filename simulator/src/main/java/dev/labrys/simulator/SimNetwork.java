@@ -28,23 +28,23 @@ final class SimNetwork {
   private static final int MILLION = 1_000_000;
 
   private final Simulation simulation;
-  private final Link[][] links;
+  private final Channel[][] links;
   private long messages;
 
   SimNetwork(Simulation simulation, int nodes) {
     this.simulation = simulation;
-    this.links = new Link[nodes + 1][nodes + 1];
+    this.links = new Channel[nodes + 1][nodes + 1];
     for (int from = 0; from <= nodes; from++) {
       for (int to = 0; to <= nodes; to++) {
-        links[from][to] = new Link(from, to);
+        links[from][to] = new Channel(from, to);
       }
     }
   }
 
   /// Sets the state of the given links, and heals all others.
   void set(Map<DirectedLink, LinkState> states) {
-    for (Link[] row : links) {
-      for (Link link : row) {
+    for (Channel[] row : links) {
+      for (Channel link : row) {
         link.state = link.name == null ? null : states.get(link.name);
       }
     }
@@ -53,8 +53,8 @@ final class SimNetwork {
   /// Returns the links on which a message has been sent or lost since the last call.
   Set<DirectedLink> takeUsed() {
     Set<DirectedLink> used = new HashSet<>();
-    for (Link[] row : links) {
-      for (Link link : row) {
+    for (Channel[] row : links) {
+      for (Channel link : row) {
         if (link.isUsed && link.name != null) {
           used.add(link.name);
           link.isUsed = false;
@@ -137,7 +137,7 @@ final class SimNetwork {
   }
 
   /// One direction between two endpoints.
-  private final class Link {
+  private final class Channel {
     private final int to;
     private final boolean isBetweenNodes;
     private final RandomGenerator random;
@@ -152,7 +152,7 @@ final class SimNetwork {
     private long lastArrivalNanos;
     private boolean isUsed;
 
-    private Link(int from, int to) {
+    private Channel(int from, int to) {
       this.to = to;
       this.isBetweenNodes = from != CLIENTS && to != CLIENTS;
       this.random = simulation.random("link " + from + " " + to);

@@ -22,7 +22,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// The nodes of one system, and the operations on them: the common interface of simulated clusters,
-/// local processes and containers. What only some clusters can do is in the nested interfaces.
+/// local processes and containers. [#capabilities] says what a cluster can do, and a method that
+/// needs a missing one throws [UnsupportedOperationException]. The nested interfaces have further
+/// observations.
 ///
 /// A cluster is used by a single thread, except that actions on different nodes and network changes
 /// may run concurrently. Closing it terminates all nodes and removes everything that the cluster
@@ -114,6 +116,89 @@ public interface Cluster extends Extensible, AutoCloseable {
     return leader;
   }
 
+  /// Asks the cluster to make `node` the leader. Returns once it is the leader or the request has
+  /// been sent.
+  ///
+  /// @throws IOException if no node is reachable or the cluster rejects the request
+  default void transfer(NodeId node) throws IOException {
+    throw new UnsupportedOperationException("transfer");
+  }
+
+  /// Requests a membership change to exactly the given voters and learners. The caller retries
+  /// until this returns `true`.
+  ///
+  /// @return whether the membership change is complete
+  /// @throws IOException if no node is reachable
+  default boolean members(SortedSet<NodeId> voters, SortedSet<NodeId> learners) throws IOException {
+    throw new UnsupportedOperationException("members");
+  }
+
+  /// Returns whether a removal that has been requested is completed even if a later request asks
+  /// for the node again.
+  default boolean completesRemovals() {
+    return false;
+  }
+
+  /// Asks `node` to take a snapshot and compact its log. Returns once the request has been sent.
+  ///
+  /// @throws IOException if the node has certainly not begun a snapshot
+  default void takeSnapshot(NodeId node) throws IOException {
+    throw new UnsupportedOperationException("takeSnapshot");
+  }
+
+  /// Returns what operators can do to this cluster.
+  default Runbook runbook() {
+    return Runbook.NONE;
+  }
+
+  /// Returns `node` as the tasks of the [#runbook] reach it.
+  default Runbook.Access access(NodeId node) {
+    throw new UnsupportedOperationException("access");
+  }
+
+  /// Selects the release that `node` runs from its next start. Does not block.
+  default void select(NodeId node, Release release) {
+    throw new UnsupportedOperationException("select");
+  }
+
+  /// Sets the listener for each node that starts with another release than before. It may be called
+  /// on any thread.
+  default void onReleaseChange(BiConsumer<NodeId, Release> listener) {}
+
+  /// Sets the listener for each node that a [CrashTrigger] crashes. It may be called on any thread.
+  default void onTriggeredCrash(Consumer<NodeId> listener) {}
+
+  /// Sets the tactics of the adversary, replacing those set before.
+  default void setTactics(List<Tactic> tactics) {
+    if (!tactics.isEmpty()) {
+      throw new UnsupportedOperationException("setTactics");
+    }
+  }
+
+  /// Calls `listener` once, right after the next step that reaches a situation, with the two nodes
+  /// that it concerns most.
+  ///
+  /// @param situation empty for any step that handles a message
+  default void afterNext(Optional<Situation> situation, BiConsumer<NodeId, NodeId> listener) {
+    throw new UnsupportedOperationException("afterNext");
+  }
+
+  /// Asks `node` to start an election. Returns once the request has been sent.
+  ///
+  /// @throws IOException if the node is down
+  default void campaign(NodeId node) throws IOException {
+    throw new UnsupportedOperationException("campaign");
+  }
+
+  /// Returns whether a node that promises to answer every request is known to have one pending.
+  default boolean owesReplies() {
+    return false;
+  }
+
+  /// Calls `listener` when a request for a node's [Cluster#status] first shows another role or
+  /// term, before that request returns. Nodes that report their own events need not call it.
+  default void onRoleChange(Consumer<NodeId> listener) {}
+
   @Override
   void close() throws IOException;
 
@@ -141,56 +226,6 @@ public interface Cluster extends Extensible, AutoCloseable {
 
     /// Like [Cluster#status], but waits for a node that is slow to answer.
     Optional<NodeStatus> status(NodeId node, Duration timeout);
-  }
-
-  /// Hands over leadership on request.
-  interface Leadership {
-    /// Asks the cluster to make `node` the leader. Returns once it is the leader or the request has
-    /// been sent.
-    ///
-    /// @throws IOException if no node is reachable or the cluster rejects the request
-    /// @throws UnsupportedOperationException if leadership transfer is not supported
-    void transfer(NodeId node) throws IOException;
-  }
-
-  /// Removes and adds nodes.
-  interface Membership {
-    /// Requests a membership change to exactly the given voters and learners. The caller retries
-    /// until this returns `true`.
-    ///
-    /// @return whether the membership change is complete
-    /// @throws IOException if no node is reachable
-    /// @throws UnsupportedOperationException if membership changes are not supported
-    boolean members(SortedSet<NodeId> voters, SortedSet<NodeId> learners) throws IOException;
-
-    /// Returns whether a removal that has been requested is completed even if a later request asks
-    /// for the node again.
-    boolean completesRemovals();
-  }
-
-  /// Takes snapshots on request.
-  interface Snapshots {
-    /// Asks `node` to take a snapshot and compact its log. Returns once the request has been sent.
-    ///
-    /// @throws IOException if the node has certainly not begun a snapshot
-    /// @throws UnsupportedOperationException if such requests are not supported
-    void takeSnapshot(NodeId node) throws IOException;
-  }
-
-  /// Runs the commands and upgrades of a system file.
-  interface Operated {
-    /// Returns what operators can do to this cluster.
-    Runbook runbook();
-
-    /// Returns `node` as the tasks of the [#runbook] reach it.
-    Runbook.Access access(NodeId node);
-
-    /// Selects the release that `node` runs from its next start. Does not block.
-    void select(NodeId node, Release release);
-
-    /// Sets the listener for each node that starts with another release than before. It may be
-    /// called on any thread.
-    void onReleaseChange(BiConsumer<NodeId, Release> listener);
   }
 
   /// Notices when a node fails on its own.
@@ -221,37 +256,6 @@ public interface Cluster extends Extensible, AutoCloseable {
     /// Returns whether a node whose writes were made to fail may have stopped serving without an
     /// exit.
     boolean mayHaveDisabledItself(NodeId node) throws IOException;
-  }
-
-  /// Crashes nodes right after a message or a file operation.
-  interface Triggers {
-    /// Sets the listener for each node that a [CrashTrigger] crashes. It may be called on any
-    /// thread.
-    void onTriggeredCrash(Consumer<NodeId> listener);
-  }
-
-  /// Sees and influences each step of the nodes.
-  interface Stepping {
-    /// Sets the tactics of the adversary, replacing those set before.
-    void setTactics(List<Tactic> tactics);
-
-    /// Calls `listener` once, right after the next step that reaches a situation, with the two
-    /// nodes that it concerns most.
-    ///
-    /// @param situation empty for any step that handles a message
-    void afterNext(Optional<Situation> situation, BiConsumer<NodeId, NodeId> listener);
-
-    /// Asks `node` to start an election. Returns once the request has been sent.
-    ///
-    /// @throws IOException if the node is down
-    void campaign(NodeId node) throws IOException;
-
-    /// Returns whether a node that promises to answer every request is known to have one pending.
-    boolean owesReplies();
-
-    /// Calls `listener` when a request for a node's [Cluster#status] first shows another role or
-    /// term, before that request returns. Nodes that report their own events need not call it.
-    default void onRoleChange(Consumer<NodeId> listener) {}
   }
 
   /// Can stop waiting for a node that is starting.

@@ -16,8 +16,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/// The program that each node of a system runs. What only some programs can do is in the nested
-/// interfaces.
+/// The program that each node of a system runs. [#offers] says which requests and faults it
+/// supports, and the methods for others throw [UnsupportedOperationException].
 public interface Program extends Extensible {
   /// How long to wait for a [#status], unless the node is suspected of being slow. It is short,
   /// because finding the leader means asking nodes that may be paused.
@@ -126,43 +126,44 @@ public interface Program extends Extensible {
     throw new UnsupportedOperationException(name() + " has no client");
   }
 
-  /// Accepts requests to change its leader and its members.
-  interface Admin {
-    /// Transfers leadership. See [Cluster.Leadership#transfer].
-    ///
-    /// @param nodes the nodes to send the request to
-    void transfer(List<Runbook.Access> nodes, NodeId target) throws IOException;
-
-    /// Changes the membership. See [Cluster.Membership#members].
-    ///
-    /// @param nodes the nodes to send the request to
-    boolean members(List<Runbook.Access> nodes, SortedSet<NodeId> members) throws IOException;
+  /// Transfers leadership. See [Cluster#transfer].
+  ///
+  /// @param nodes the nodes to send the request to
+  default void transfer(List<Runbook.Access> nodes, NodeId target) throws IOException {
+    throw new UnsupportedOperationException("transfer");
   }
 
-  /// Takes snapshots on request.
-  interface Snapshots {
-    /// Asks a node to take a snapshot. See [Cluster.Snapshots#takeSnapshot].
-    void takeSnapshot(NodeId node, Function<String, Address> ports) throws IOException;
+  /// Changes the membership. See [Cluster#members].
+  ///
+  /// @param nodes the nodes to send the request to
+  default boolean members(List<Runbook.Access> nodes, SortedSet<NodeId> members)
+      throws IOException {
+    throw new UnsupportedOperationException("members");
   }
 
-  /// A program that may require a removed node to return as a new one.
-  interface Rejoining {
-    /// Returns whether a removed node exits, and can be added again only with an empty data folder.
-    boolean rejoinsEmpty();
-
-    /// Makes a node that has [rejoined][#rejoinsEmpty] a voter, unless it is one.
-    ///
-    /// @throws IOException if it has not caught up yet
-    void promote(List<Runbook.Access> nodes, NodeId node) throws IOException;
+  /// Asks a node to take a snapshot. See [Cluster#takeSnapshot].
+  default void takeSnapshot(NodeId node, Function<String, Address> ports) throws IOException {
+    throw new UnsupportedOperationException("takeSnapshot");
   }
 
-  /// Knows which files hold which state.
-  interface DataFiles {
-    /// Returns whether a file holds a part of a node's persistent state. The names of several such
-    /// files sort from the oldest to the newest.
-    ///
-    /// @param file relative to the node's data folder
-    boolean holds(NodeFiles.Part part, Path file);
+  /// Returns whether a removed node exits, and can be added again only with an empty data folder.
+  default boolean rejoinsEmpty() {
+    return false;
+  }
+
+  /// Makes a node that has [rejoined][#rejoinsEmpty] a voter, unless it is one.
+  ///
+  /// @throws IOException if it has not caught up yet
+  default void promote(List<Runbook.Access> nodes, NodeId node) throws IOException {
+    throw new UnsupportedOperationException("promote");
+  }
+
+  /// Returns whether a file holds a part of a node's persistent state. The names of several such
+  /// files sort from the oldest to the newest.
+  ///
+  /// @param file relative to the node's data folder
+  default boolean holds(NodeFiles.Part part, Path file) {
+    throw new UnsupportedOperationException("holds");
   }
 
   /// Stalls its own timers on request, for machines on which it can't be traced.

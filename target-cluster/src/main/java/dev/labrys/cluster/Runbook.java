@@ -39,14 +39,9 @@ public record Runbook(
 
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
-  /// Returns what operators can do to `cluster`.
-  public static Runbook of(Cluster cluster) {
-    return cluster instanceof Cluster.Operated operated ? operated.runbook() : NONE;
-  }
-
   /// Returns the nodes of `cluster` as tasks reach them.
   public static List<Access> nodesOf(Cluster cluster) {
-    return cluster.nodes().stream().map(cluster.as(Cluster.Operated.class)::access).toList();
+    return cluster.nodes().stream().map(cluster::access).toList();
   }
 
   /// A node, as a [Task] reaches it.

@@ -20,7 +20,7 @@ public enum Access {
   public static Access implied(String function, Value input) {
     boolean isRead =
         function.equals(OperationEffects.TRANSACTION)
-            ? OperationEffects.steps(input).allMatch(OperationEffects.Step::isRead)
+            ? OperationEffects.steps(input).allMatch(OperationEffects.MicroOperation::isRead)
             : function.equals("read") || function.equals("get");
     return isRead ? READ : WRITE;
   }

@@ -16,7 +16,7 @@ public final class OperationEffects {
   private OperationEffects() {}
 
   /// One step of a transaction, `[function object value]`.
-  public record Step(Value function, Value object, Value value) {
+  public record MicroOperation(Value function, Value object, Value value) {
     public boolean isRead() {
       return function.equals(READ_STEP);
     }
@@ -57,12 +57,12 @@ public final class OperationEffects {
   }
 
   /// Returns the steps in the input or output of a transaction.
-  public static Stream<Step> steps(Value transaction) {
+  public static Stream<MicroOperation> steps(Value transaction) {
     return items(transaction)
         .filter(Value.Sequence.class::isInstance)
         .map(Value.Sequence.class::cast)
         .filter(step -> step.size() == 3)
-        .map(step -> new Step(step.item(0), step.item(1), step.item(2)));
+        .map(step -> new MicroOperation(step.item(0), step.item(1), step.item(2)));
   }
 
   /// Returns the elements of a collection, or the value itself if it is not a collection.

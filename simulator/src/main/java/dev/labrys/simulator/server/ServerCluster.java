@@ -57,14 +57,8 @@ import java.util.stream.Stream;
 public final class ServerCluster
     implements Rejoins.Members,
         Cluster.Addressable,
-        Cluster.Leadership,
-        Cluster.Membership,
-        Cluster.Snapshots,
-        Cluster.Operated,
         Cluster.Supervised,
         Cluster.Storage,
-        Cluster.Triggers,
-        Cluster.Stepping,
         Cluster.AbortableStart {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration MIN_POLL_INTERVAL = Duration.ofMillis(100);
@@ -228,14 +222,14 @@ public final class ServerCluster
     if (capabilities.has(Capability.OBSERVE_STEPS)) {
       leader().ifPresent(leader -> hardware.reportHandover(leader, id));
     }
-    program.as(Program.Admin.class).transfer(List.copyOf(members), id);
+    program.transfer(List.copyOf(members), id);
   }
 
   @Override
   public void takeSnapshot(NodeId id) throws IOException {
     capabilities.require(Capability.TAKE_SNAPSHOTS);
     hardware.crashPoints().begin(CrashPoints.Activity.SNAPSHOT);
-    program.as(Program.Snapshots.class).takeSnapshot(id, member(id)::address);
+    program.takeSnapshot(id, member(id)::address);
   }
 
   @Override

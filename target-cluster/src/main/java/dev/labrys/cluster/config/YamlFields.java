@@ -3,17 +3,23 @@ package dev.labrys.cluster.config;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Typed access to the fields of a YAML mapping. On invalid input, methods throw an
 /// [InvalidInputException] with the line number and the expected value.
 ///
 /// @param mapping the mapping itself
 public record YamlFields(Yaml mapping, Map<String, Yaml> fields) {
+
+  /// The message for a text that [#isName] rejects.
+  public static final String EXPECTED_NAME =
+      "expected a name of up to 60 letters, digits, dots and hyphens";
 
   /// Returns the fields of `yaml`, accepting any names.
   public static YamlFields of(Yaml yaml) {
@@ -36,6 +42,10 @@ public record YamlFields(Yaml mapping, Map<String, Yaml> fields) {
     return all;
   }
 
+  public boolean has(String field) {
+    return fields.containsKey(field);
+  }
+
   /// Returns the value of a required field.
   public Yaml required(String field) {
     return Optional.ofNullable(fields.get(field))
@@ -49,11 +59,15 @@ public record YamlFields(Yaml mapping, Map<String, Yaml> fields) {
 
   /// Returns the items of a sequence field; empty if the field is absent.
   public <T> List<T> items(String field, Function<Yaml, T> parse) {
-    return switch (fields.get(field)) {
-      case null -> List.of();
-      case Yaml.Sequence(int _, List<Yaml> items) -> items.stream().map(parse).toList();
-      case Yaml other -> throw other.error("expected a sequence: lines that begin with '- '");
-    };
+    return has(field) ? items(required(field)).stream().map(parse).toList() : List.of();
+  }
+
+  /// Returns the items of a sequence.
+  public static List<Yaml> items(Yaml yaml) {
+    if (yaml instanceof Yaml.Sequence(int _, List<Yaml> items)) {
+      return items;
+    }
+    throw yaml.error("expected a sequence: lines that begin with '- '");
   }
 
   /// Returns the entries of a mapping field in order; empty if the field is absent.
@@ -107,7 +121,7 @@ public record YamlFields(Yaml mapping, Map<String, Yaml> fields) {
     if (isName(name)) {
       return name;
     }
-    throw yaml.error("expected a name of up to 60 letters, digits, dots and hyphens");
+    throw yaml.error(EXPECTED_NAME);
   }
 
   /// Returns whether [#name] accepts `text`.
@@ -124,5 +138,21 @@ public record YamlFields(Yaml mapping, Map<String, Yaml> fields) {
       return Integer.parseInt(text);
     }
     throw yaml.error("expected a whole number from %d to %d".formatted(min, max));
+  }
+
+  /// Parses a constant of the enum `type`.
+  public static <E> E constant(Class<E> type, Yaml yaml) {
+    int index = names(type).indexOf(text(yaml));
+    if (index < 0) {
+      throw yaml.error("expected one of " + names(type));
+    }
+    return type.getEnumConstants()[index];
+  }
+
+  /// Returns the constants of an enum as files name them: `stale-read` for `STALE_READ`.
+  public static List<String> names(Class<?> type) {
+    return Stream.of(type.getEnumConstants())
+        .map(constant -> ((Enum<?>) constant).name().toLowerCase(Locale.ROOT).replace('_', '-'))
+        .toList();
   }
 }

@@ -4,8 +4,8 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.keyvalue.store.Command;
 import dev.labrys.cluster.keyvalue.store.Query;
-import dev.labrys.cluster.keyvalue.store.Step;
 import dev.labrys.cluster.keyvalue.store.StepResult;
+import dev.labrys.cluster.keyvalue.store.StoreOperation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.function.Function;
 /// The store command or query for an action, and the conversion of its response.
 ///
 /// @param decoder converts the response to a value of the model; empty if the operation failed
-public record StoreCall(Step step, Function<StepResult, Optional<Value>> decoder) {
+public record StoreCall(StoreOperation step, Function<StepResult, Optional<Value>> decoder) {
 
   /// Returns the call for `action`. Objects of different models are separate, even with equal keys.
   ///
@@ -44,7 +44,7 @@ public record StoreCall(Step step, Function<StepResult, Optional<Value>> decoder
         .orElse(Reply.failed("in-vain"));
   }
 
-  private static StoreCall simple(Step step) {
+  private static StoreCall simple(StoreOperation step) {
     return new StoreCall(step, Translator::toValue);
   }
 

@@ -3,8 +3,8 @@ package dev.labrys.cluster.keyvalue;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.keyvalue.store.Command;
 import dev.labrys.cluster.keyvalue.store.Query;
-import dev.labrys.cluster.keyvalue.store.Step;
 import dev.labrys.cluster.keyvalue.store.StepResult;
+import dev.labrys.cluster.keyvalue.store.StoreOperation;
 import dev.labrys.history.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Optional;
 ///
 /// @param operations the micro-operations as recorded in the history
 /// @param steps the corresponding steps of the store
-record Transaction(List<Value.Sequence> operations, List<Step> steps) {
+record Transaction(List<Value.Sequence> operations, List<StoreOperation> steps) {
   private static final Value READ = Value.keyword("r");
   private static final Value APPEND = Value.keyword("append");
 
@@ -23,7 +23,7 @@ record Transaction(List<Value.Sequence> operations, List<Step> steps) {
       throw new Translator(action).unknown();
     }
     List<Value.Sequence> operations = new ArrayList<>();
-    List<Step> steps = new ArrayList<>();
+    List<StoreOperation> steps = new ArrayList<>();
     if (action.input() instanceof Value.Sequence(List<Value> input)) {
       for (Value item : input) {
         if (item instanceof Value.Sequence operation && operation.size() == 3) {
@@ -39,7 +39,7 @@ record Transaction(List<Value.Sequence> operations, List<Step> steps) {
         "expected a transaction [[:r key nil] [:append key value] …], got " + action.input());
   }
 
-  private static Step step(String model, Value.Sequence operation) {
+  private static StoreOperation step(String model, Value.Sequence operation) {
     String name = Translator.name(model, operation.item(1));
     if (operation.item(0).equals(READ)) {
       return new Query.ReadList(name);
@@ -53,7 +53,7 @@ record Transaction(List<Value.Sequence> operations, List<Step> steps) {
 
   /// Returns the step for the whole transaction. A read-only transaction is a query, which need not
   /// go through the log.
-  Step step() {
+  StoreOperation step() {
     List<Query> queries =
         steps.stream().filter(Query.class::isInstance).map(Query.class::cast).toList();
     return queries.size() == steps.size() ? new Query.All(queries) : new Command.All(steps);

@@ -56,10 +56,6 @@ import java.util.regex.Pattern;
 public abstract class MachineCluster<N extends MachineNode>
     implements Rejoins.Members,
         Cluster.Addressable,
-        Cluster.Leadership,
-        Cluster.Membership,
-        Cluster.Snapshots,
-        Cluster.Operated,
         Cluster.Supervised,
         Cluster.Storage,
         Cluster.Remarks,
@@ -320,13 +316,13 @@ public abstract class MachineCluster<N extends MachineNode>
   @Override
   public void transfer(NodeId node) throws IOException {
     capabilities().require(Capability.TRANSFER_LEADERSHIP);
-    program.as(Program.Admin.class).transfer(Runbook.nodesOf(this), node);
+    program.transfer(Runbook.nodesOf(this), node);
   }
 
   @Override
   public void takeSnapshot(NodeId node) throws IOException {
     capabilities().require(Capability.TAKE_SNAPSHOTS);
-    program.as(Program.Snapshots.class).takeSnapshot(node, table.ports(node));
+    program.takeSnapshot(node, table.ports(node));
   }
 
   @Override

@@ -176,7 +176,7 @@ final class NodeArchive implements Closeable {
         .map(line -> Path.of(line).normalize())
         // A name with a line break yields lines that may be any path.
         .filter(file -> !file.isAbsolute() && !file.startsWith(".."))
-        .filter(file -> program.as(Program.DataFiles.class).holds(part, file))
+        .filter(file -> program.holds(part, file))
         .sorted()
         .collect(
             Collectors.toMap(

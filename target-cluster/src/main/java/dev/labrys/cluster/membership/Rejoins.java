@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /// Changes the membership through a [Program], and restarts the nodes that can only [rejoin
-/// empty][Program.Rejoining].
+/// empty][Program#rejoinsEmpty].
 public final class Rejoins {
   /// The cluster operations that removing and adding a node require.
   public interface Members extends Cluster {
@@ -44,7 +44,7 @@ public final class Rejoins {
 
   /// Returns whether the removed nodes of `program` exit, and rejoin without their data.
   public static boolean areNeeded(Program program) {
-    return program instanceof Program.Rejoining rejoining && rejoining.rejoinsEmpty();
+    return program.rejoinsEmpty();
   }
 
   /// Returns whether a node must not be started, because it has been removed or may have been.
@@ -52,15 +52,15 @@ public final class Rejoins {
     return absent.get(node) == Stage.LEAVING || absent.get(node) == Stage.REMOVED;
   }
 
-  /// See [Cluster.Membership#members]. A removal that has begun is completed even if the node is
-  /// wanted again, because it is not known whether it has taken effect.
+  /// See [Cluster#members]. A removal that has begun is completed even if the node is wanted again,
+  /// because it is not known whether it has taken effect.
   public boolean change(Members cluster, SortedSet<NodeId> members, Set<NodeId> learners)
       throws IOException {
     cluster
         .capabilities()
         .require(learners.isEmpty() ? Capability.CHANGE_MEMBERS : Capability.DEMOTE_VOTERS);
     if (!areNeeded(program)) {
-      return program.as(Program.Admin.class).members(Runbook.nodesOf(cluster), members);
+      return program.members(Runbook.nodesOf(cluster), members);
     }
     for (NodeId node : cluster.nodes()) {
       if (!members.contains(node) && !isAbsent(node)) {
@@ -90,7 +90,7 @@ public final class Rejoins {
         absent.put(node, Stage.STARTED);
       }
       if (absent.containsKey(node)) {
-        program.as(Program.Rejoining.class).promote(Runbook.nodesOf(cluster), node);
+        program.promote(Runbook.nodesOf(cluster), node);
         absent.remove(node);
       }
     }
@@ -100,6 +100,6 @@ public final class Rejoins {
   private boolean request(Members cluster, Set<NodeId> joining) throws IOException {
     SortedSet<NodeId> members = new TreeSet<>(cluster.nodes());
     members.removeIf(node -> isAbsent(node) && !joining.contains(node));
-    return program.as(Program.Admin.class).members(Runbook.nodesOf(cluster), members);
+    return program.members(Runbook.nodesOf(cluster), members);
   }
 }

@@ -40,8 +40,7 @@ import java.util.stream.Stream;
 /// namespaces, or on other hosts.
 ///
 /// The loopback mode needs neither root nor containers. The nodes terminate whenever the JVM does.
-public final class ProcessCluster extends MachineCluster<NodeProcess>
-    implements Cluster.Triggers, Cluster.Remote {
+public final class ProcessCluster extends MachineCluster<NodeProcess> implements Cluster.Remote {
 
   private static final HostLease.Change PROCESSES =
       new HostLease.Change(NodeHome.NODES, "processes");

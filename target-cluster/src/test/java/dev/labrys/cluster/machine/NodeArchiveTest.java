@@ -23,7 +23,7 @@ final class NodeArchiveTest {
   @TempDir private Path folder;
 
   /// A program whose files are all logs.
-  private record Logger() implements Program, Program.DataFiles {
+  private record Logger() implements Program {
     @Override
     public String name() {
       return "logger";

@@ -121,7 +121,7 @@ final class ChangeLog {
                     earlier,
                     "returned revision %d before that write began"
                         .formatted(RevisionCheck.revision(earlier)))));
-    for (Update.Step step : update.writes()) {
+    for (Update.KeyAction step : update.writes()) {
       Version version = new Version(step.name(), step.argument(), commit.revision());
       String verb = update.isUnknown() ? "saw the transaction with " : "committed ";
       changes(step.name())

@@ -96,7 +96,7 @@ final class RevisionCheck {
       actual.keySet().forEach(name -> observe(operation, name, before));
       return;
     }
-    for (Update.Step step : update.steps()) {
+    for (Update.KeyAction step : update.steps()) {
       observe(
           operation,
           step.name(),

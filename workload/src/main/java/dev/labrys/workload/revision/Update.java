@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /// key, and the step of a compared key returns that key's current state.
 ///
 /// @param conditions the revision at which each compared key must have last changed
-record Update(Operation operation, Map<String, Long> conditions, List<Step> steps) {
+record Update(Operation operation, Map<String, Long> conditions, List<KeyAction> steps) {
   /// What a step does.
   enum Type {
     PUT,
@@ -21,7 +21,7 @@ record Update(Operation operation, Map<String, Long> conditions, List<Step> step
   }
 
   /// @param argument the value of a put, or the past revision of a get; otherwise nil
-  record Step(Type type, String name, Value argument) {}
+  record KeyAction(Type type, String name, Value argument) {}
 
   static Update parse(Operation operation) {
     Map<String, Long> conditions = new TreeMap<>();
@@ -34,7 +34,7 @@ record Update(Operation operation, Map<String, Long> conditions, List<Step> step
         operation.input().field("then").asList().stream()
             .map(Value::asList)
             .map(step ->
-                new Step(
+                new KeyAction(
                     Type.valueOf(step.get(0).asText().toUpperCase(Locale.ROOT)),
                     step.get(1).asText(),
                     step.get(2)))
@@ -51,7 +51,7 @@ record Update(Operation operation, Map<String, Long> conditions, List<Step> step
   }
 
   /// Returns the steps that may have changed a key. Deleting a missing key changes nothing.
-  List<Step> writes() {
+  List<KeyAction> writes() {
     if (!succeeded() && !isUnknown()) {
       return List.of();
     }

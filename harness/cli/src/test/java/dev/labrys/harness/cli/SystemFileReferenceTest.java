@@ -2,21 +2,24 @@ package dev.labrys.harness.cli;
 
 import static dev.labrys.harness.cli.GeneratedPage.row;
 import static dev.labrys.harness.cli.GeneratedPage.tableHead;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.harness.engine.spec.KnownFinding;
-import dev.labrys.harness.systemfile.Field;
-import dev.labrys.harness.systemfile.FieldType;
+import dev.labrys.checker.run.Symptom;
+import dev.labrys.cluster.config.RecordField;
 import dev.labrys.harness.systemfile.Placeholder;
+import dev.labrys.harness.systemfile.Placeholders;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.history.record.Tolerance;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Generates the reference of system files from the tables that their parser uses.
+/// Generates the reference of system files from the records that they bind to.
 final class SystemFileReferenceTest {
   private static final String INTRODUCTION =
       """
@@ -62,13 +65,14 @@ final class SystemFileReferenceTest {
   @Test
   void pageIsCurrent() throws IOException {
     StringBuilder page = new StringBuilder(INTRODUCTION);
-    for (Field field : Field.values()) {
+    Set<Class<?>> described = new HashSet<>();
+    for (RecordField field : SystemFileFields.TOP_LEVEL) {
       if (!heading(field).isEmpty()) {
         page.append("\n## %s\n".formatted(heading(field).strip()));
         page.append(tableHead("Field", "Type", "Default", "Description"));
       }
-      page.append(describe(field));
-      if (field == Field.ELECTION_TIMEOUT) {
+      page.append(describe("", field, described));
+      if (field.key().equals("election-timeout")) {
         for (TestSetting<?> setting : TestSetting.SHARED) {
           String form = setting.type().javaType() == Duration.class ? "duration" : "number";
           page.append(row(code(setting.name()), form, "none", setting.description()));
@@ -83,52 +87,73 @@ final class SystemFileReferenceTest {
     GeneratedPage.check("system-file.md", page + placeholders());
   }
 
-  /// Suite files have such entries too, so they have a parser of their own.
-  @Test
-  void describesEveryFieldOfAKnownFinding() {
-    assertThat(Field.KNOWN.nested()).map(Field::key).hasSameElementsAs(KnownFinding.FIELDS);
-  }
-
   /// Returns the heading of the section that begins with a field, or an empty string.
-  private static String heading(Field field) {
-    return switch (field) {
-      case NAME -> "Every system";
-      case NEEDS -> "Building";
-      case SIMULATE -> "Libraries in the simulator";
-      case START -> "Servers";
-      case PROGRAM ->
-          "Versions and commands\n\nSee [Test what operators do](../how-to/operators.md).";
-      case IMAGE ->
+  private static String heading(RecordField field) {
+    return switch (field.key()) {
+      case "name" -> "Every system";
+      case "needs" -> "Building";
+      case "start" ->
           """
-          Servers in containers
+          Servers
 
-          Without an image, `--deploy containers` uses the programs of the host. The host's paths
-          behind the placeholders of `start` and `environment` are mounted read-only.
+          Without an `image`, `--deploy containers` uses the programs of the host. The host's paths behind the placeholders of
+          `start` and `environment` are mounted read-only.
           """;
-      case PREFER_SIMULATION ->
+      case "http" -> "Clients";
+      case "start-timeout" ->
+          "Setup, versions and commands\n\nSee [Test what operators do](../how-to/operators.md).";
+      case "simulate" ->
           """
-          Java servers in the simulator
+          Simulation
 
-          With `driver: jvm`, `--deploy simulation`
-          [simulates the server](../how-to/java-servers.md). Such a system also has the setting
-          `file-system`, which decides what a power loss may lose: `ext4` by default, or `posix`.
+          A library needs `simulate`. With `driver: binary` or `jvm`, `--deploy simulation` simulates the server that `start`
+          runs. Such a system also has the setting `file-system`, which decides what a power loss may lose: `ext4` by
+          default, or `posix`.
           """;
-      case VARY -> "Hunts";
-      case VERIFY -> "Runs with known verdicts";
+      case "vary" -> "Hunts";
+      case "verify" ->
+          "Runs with known verdicts\n\nA run can expect `%s`, or an adapter's own invariant."
+              .formatted(
+                  String.join("`, `", Symptom.builtIn().stream().map(Symptom::name).toList()));
       default -> "";
     };
   }
 
-  private static String describe(Field field) {
-    FieldType type = field.type();
+  /// Returns the row of a field, and those of its nested fields unless they are `described`
+  /// already.
+  private static String describe(String prefix, RecordField field, Set<Class<?>> described) {
+    SystemFileFields.Form form = SystemFileFields.form(field);
     String absent =
-        type.defaultValue()
+        field
+            .defaultValue()
+            .filter(text -> !text.isEmpty())
             .map(SystemFileReferenceTest::code)
-            .orElse(type.isRequired() ? "required" : "none");
-    String form = type.form().name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    String choices =
-        type.choices().isEmpty() ? "" : ": `" + String.join("`, `", type.choices()) + "`";
-    return row(code(field), form + choices, absent, field.description());
+            .orElse(form == SystemFileFields.Form.BOOLEAN ? "`false`" : "none");
+    List<String> choices = SystemFileFields.choices(field);
+    StringBuilder rows =
+        new StringBuilder(
+            row(
+                code(prefix + field.key()),
+                form.name().toLowerCase(Locale.ROOT).replace('_', ' ')
+                    + (choices.isEmpty() ? "" : ": `" + String.join("`, `", choices) + "`"),
+                field.isRequired() ? "required" : absent,
+                field.description()));
+    List<RecordField> nested = SystemFileFields.nested(field);
+    if (!nested.isEmpty() && described.add(nested.getFirst().component().getDeclaringRecord())) {
+      nested.forEach(each -> rows.append(describe(prefix + field.key() + ".", each, described)));
+    }
+    return rows.toString();
+  }
+
+  /// Returns the full names of a field and its nested fields, if they accept a group of
+  /// placeholders.
+  private static Stream<String> accepting(
+      Placeholder.Group group, String prefix, RecordField field) {
+    Placeholders placeholders = field.component().getAnnotation(Placeholders.class);
+    return placeholders != null && placeholders.value().accepts(group)
+        ? Stream.of(prefix + field.key())
+        : SystemFileFields.nested(field).stream()
+            .flatMap(each -> accepting(group, prefix + field.key() + ".", each));
   }
 
   private static String placeholders() {
@@ -143,7 +168,8 @@ final class SystemFileReferenceTest {
             """);
     for (Placeholder.Group group : Placeholder.Group.values()) {
       text.append(
-          group.fields().stream()
+          SystemFileFields.TOP_LEVEL.stream()
+              .flatMap(field -> accepting(group, "", field))
               .map(SystemFileReferenceTest::code)
               .collect(Collectors.joining(", ", "\nIn ", ":\n")));
       text.append(tableHead("Placeholder", "Value"));

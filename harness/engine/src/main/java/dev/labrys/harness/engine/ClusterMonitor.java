@@ -64,13 +64,13 @@ final class ClusterMonitor implements AutoCloseable {
   }
 
   void start() {
-    Runbook runbook = Runbook.of(cluster);
+    Runbook runbook = cluster.runbook();
     runbook
         .startTimeout()
         .ifPresent(limit -> recorder.record(new Entry.StartTimeout(limit.toNanos())));
     if (!runbook.versions().isEmpty()) {
       cluster.nodes().forEach(node -> recordVersion(node, runbook.initial()));
-      cluster.as(Cluster.Operated.class).onReleaseChange(this::recordVersion);
+      cluster.onReleaseChange(this::recordVersion);
     }
     if (cluster instanceof Cluster.Monitored local) {
       local.onStopTimeout(node -> recorder.record(new Entry.StopTimedOut(node.name())));
@@ -80,17 +80,13 @@ final class ClusterMonitor implements AutoCloseable {
           recorder.record(
               new Entry.StartTimedOut(node.name(), timeline.nowNanos() - time.toNanos())));
     }
-    if (cluster instanceof Cluster.Triggers triggers) {
-      triggers.onTriggeredCrash(node -> recorder.record(new Entry.TriggerFired(node.name())));
-    }
-    if (cluster instanceof Cluster.Stepping steps) {
-      // A plan may kill a leader as soon as it sees one, which is before the next poll.
-      steps.onRoleChange(node -> {
-        if (!isClosed) {
-          observe(node);
-        }
-      });
-    }
+    cluster.onTriggeredCrash(node -> recorder.record(new Entry.TriggerFired(node.name())));
+    // A plan may kill a leader as soon as it sees one, which is before the next poll.
+    cluster.onRoleChange(node -> {
+      if (!isClosed) {
+        observe(node);
+      }
+    });
     if (cluster instanceof Cluster.Storage storage) {
       storage.onDamage((node, effect) -> recorder.record(new Entry.Damaged(node.name(), effect)));
       storage.onRepair(node -> {
@@ -106,7 +102,7 @@ final class ClusterMonitor implements AutoCloseable {
     // An exit of the previous version must precede this in the record.
     recordFailures(node);
     recorder.record(
-        new Entry.VersionStarted(node.name(), Runbook.of(cluster).version(release).name()));
+        new Entry.VersionStarted(node.name(), cluster.runbook().version(release).name()));
   }
 
   private void poll(NodeId node, long dueNanos) {

@@ -203,21 +203,15 @@ final class SystemFileInContainersTest {
     try (StartedCluster started =
         ((RealDriver) Samples.DRIVERS.of(plan)).start(run, new Seed(1), Set.of())) {
       Cluster cluster = started.cluster();
-      cluster.as(Cluster.Operated.class).select(node, Release.NEWER);
+      cluster.select(node, Release.NEWER);
       cluster.act(NodeAction.KILL, node);
       cluster.act(NodeAction.START, node);
 
       assertThat(cluster.as(Cluster.Logs.class).log(node).orElseThrow())
           .content()
           .contains("n1 old setup n1 new READY");
-      assertThatThrownBy(() ->
-              cluster
-                  .as(Cluster.Operated.class)
-                  .runbook()
-                  .commands()
-                  .getFirst()
-                  .task()
-                  .perform(cluster.as(Cluster.Operated.class).access(node)))
+      assertThatThrownBy(
+              () -> cluster.runbook().commands().getFirst().task().perform(cluster.access(node)))
           .hasMessage("the command exited with code 3: new");
     }
   }

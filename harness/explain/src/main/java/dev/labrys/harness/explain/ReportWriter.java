@@ -201,13 +201,13 @@ public final class ReportWriter {
         replay.shrink());
   }
 
-  private static List<RunReport.Node> nodes(RunFolder folder, RunEvents events) {
+  private static List<RunReport.NodeReport> nodes(RunFolder folder, RunEvents events) {
     // Node names become file names, and the history is not trusted.
-    List<RunReport.Node> nodes = new ArrayList<>();
+    List<RunReport.NodeReport> nodes = new ArrayList<>();
     List<NodePeriod> periods = events.periods();
     for (String name : events.setup().nodes().stream().filter(NodeId::isName).toList()) {
       nodes.add(
-          new RunReport.Node(
+          new RunReport.NodeReport(
               name,
               periods.stream()
                   .filter(period -> period.node().equals(name))

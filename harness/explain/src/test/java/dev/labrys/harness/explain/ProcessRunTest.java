@@ -55,7 +55,7 @@ final class ProcessRunTest {
   @TempDir private Path folder;
 
   private static Experiment experiment(String workload, Duration time, String... settings) {
-    return experiment(workload, time, LinkPlan.AUTOMATIC, settings);
+    return experiment(workload, time, new LinkPlan.Automatic(), settings);
   }
 
   private static Experiment experiment(

@@ -5,8 +5,8 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.harness.report.RunReport.Fault;
 import dev.labrys.harness.report.RunReport.LeaderTerm;
 import dev.labrys.harness.report.RunReport.Level;
-import dev.labrys.harness.report.RunReport.Node;
 import dev.labrys.harness.report.RunReport.NodeHealth;
+import dev.labrys.harness.report.RunReport.NodeReport;
 import dev.labrys.harness.report.RunReport.StateInterval;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
@@ -124,7 +124,7 @@ final class ChartData {
     text("reason", fault.reason());
   }
 
-  private void node(Node node) {
+  private void node(NodeReport node) {
     text("name", node.name());
     arrays.values("intervals", limit(node.states()), this::state);
     arrays.objects(

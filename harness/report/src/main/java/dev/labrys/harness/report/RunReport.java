@@ -38,7 +38,7 @@ public record RunReport(
     List<CheckResult> checkResults,
     History history,
     List<Fault> faults,
-    List<Node> nodes,
+    List<NodeReport> nodes,
     List<LeaderTerm> leaderTerms,
     Availability availability,
     Stalls stalls,
@@ -200,19 +200,19 @@ public record RunReport(
   /// @param states non-overlapping states in time order; gaps are shown as unknown
   /// @param log the log lines in time order
   /// @param versions the versions that it ran, in time order; empty if the run had only one
-  public record Node(
+  public record NodeReport(
       String name,
       List<StateInterval> states,
       List<LogLine> log,
       List<Version> versions,
       List<Series> resources) {
-    public Node {
+    public NodeReport {
       versions = List.copyOf(versions);
       states = List.copyOf(states);
       log = List.copyOf(log);
     }
 
-    public Node(String name, List<StateInterval> states, List<LogLine> log) {
+    public NodeReport(String name, List<StateInterval> states, List<LogLine> log) {
       this(name, states, log, List.of(), List.of());
     }
   }

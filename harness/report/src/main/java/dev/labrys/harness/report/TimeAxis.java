@@ -23,7 +23,7 @@ record TimeAxis(long endNanos) {
       end = extend(end, fault.startNanos(), bound);
       end = extend(end, fault.healedNanos(), bound);
     }
-    for (RunReport.Node node : report.nodes()) {
+    for (RunReport.NodeReport node : report.nodes()) {
       for (RunReport.StateInterval state : node.states()) {
         end = extend(end, state.interval().toNanos(), bound);
       }

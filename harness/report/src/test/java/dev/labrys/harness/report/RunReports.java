@@ -15,8 +15,8 @@ import dev.labrys.harness.report.RunReport.Header;
 import dev.labrys.harness.report.RunReport.LeaderTerm;
 import dev.labrys.harness.report.RunReport.Level;
 import dev.labrys.harness.report.RunReport.LogLine;
-import dev.labrys.harness.report.RunReport.Node;
 import dev.labrys.harness.report.RunReport.NodeHealth;
+import dev.labrys.harness.report.RunReport.NodeReport;
 import dev.labrys.harness.report.RunReport.Recovery;
 import dev.labrys.harness.report.RunReport.Setting;
 import dev.labrys.harness.report.RunReport.Setup;
@@ -138,7 +138,7 @@ final class RunReports {
             new Fault(
                 text, text, 100, RunReport.NEVER, 200, RunReport.NEVER, FaultOutcome.MISSED, text)),
         List.of(
-            new Node(
+            new NodeReport(
                 text,
                 List.of(new StateInterval(NodeHealth.DOWN, new Interval(0, 4_000_000))),
                 List.of(
@@ -153,7 +153,7 @@ final class RunReports {
         RunReport.Audit.NONE);
   }
 
-  static RunReport with(RunReport report, List<Node> nodes) {
+  static RunReport with(RunReport report, List<NodeReport> nodes) {
     return new RunReport(
         report.run(),
         report.conclusion(),
@@ -334,10 +334,10 @@ final class RunReports {
         new LeaderTerm("n5", 5, interval(198, 300)));
   }
 
-  private static List<Node> nodes(int linesEach) {
-    List<Node> nodes = new ArrayList<>();
+  private static List<NodeReport> nodes(int linesEach) {
+    List<NodeReport> nodes = new ArrayList<>();
     for (int i = 1; i <= 5; i++) {
-      nodes.add(new Node("n" + i, stretches(i), log(i, linesEach)));
+      nodes.add(new NodeReport("n" + i, stretches(i), log(i, linesEach)));
     }
     return nodes;
   }

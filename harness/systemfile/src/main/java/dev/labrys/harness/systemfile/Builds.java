@@ -92,10 +92,10 @@ final class Builds implements AutoCloseable {
 
   /// Returns the values of the settings and of the cluster-wide placeholders. The first call builds
   /// the system.
-  Map<String, List<String>> get(NodeRecipe system, Settings settings) throws IOException {
+  Map<String, List<String>> get(SystemFile system, Settings settings) throws IOException {
     Settings used =
         settings.filter((name, _) ->
-            system.preparation().uses(name)
+            system.buildUses(name)
                 || name.equals(Library.SETTING)
                 || name.equals(SimulatedSystem.COVERAGE_SETTING));
     // One build has all fixes, which are switched at run time.
@@ -103,14 +103,14 @@ final class Builds implements AutoCloseable {
     Map<String, List<String>> all =
         new HashMap<>(
             results.get(
-                new Key(system.file(), system.preparation(), used, isPatched),
+                new Key(system.path(), system.preparation(), used, isPatched),
                 () -> build(system, Template.values(used), isPatched)));
     settings.values().forEach((name, value) -> all.put(name, withFolders(value, all)));
     return all;
   }
 
   /// Returns the known bugs whose patches did not apply to the library.
-  List<String> rejectedPatches(NodeRecipe system, Settings settings) throws IOException {
+  List<String> rejectedPatches(SystemFile system, Settings settings) throws IOException {
     return system.fixesForNodes(settings).isPresent()
         ? Files.readAllLines(
             Path.of(Template.fillText("{build}/rejected-patches.txt", get(system, settings))))
@@ -128,7 +128,7 @@ final class Builds implements AutoCloseable {
 
   /// Returns the program of the release that `values` select. A release never changes, so it is
   /// installed again only if the command or one of its scripts does.
-  Path install(NodeRecipe system, Map<String, List<String>> values) throws IOException {
+  Path install(SystemFile system, Map<String, List<String>> values) throws IOException {
     List<String> command = system.operator().install().orElseThrow().fill(values);
     String program = system.operator().program().orElseThrow();
     String purpose =
@@ -192,35 +192,40 @@ final class Builds implements AutoCloseable {
   }
 
   private Map<String, List<String>> build(
-      NodeRecipe system, Map<String, List<String>> settings, boolean isPatched) throws IOException {
+      SystemFile system, Map<String, List<String>> settings, boolean isPatched) throws IOException {
     vendorSdk(system);
     BuildCache cache = BuildCache.ofUser();
     Map<String, List<String>> values = inputs(system, settings, cache);
     if (isPatched) {
-      Path bugs = ReadyMadeSystems.bugFolderOf(system.base().orElse(system.file()));
+      Path bugs =
+          ReadyMadeSystems.bugFolderOf(
+              system.base().map(SystemFile.Base::path).orElse(system.path()));
       values.put(PATCHES, List.of(bundled(cache).resolve(bugs).toString()));
-      if (system.preparation().uses(SOURCES)) {
-        MavenLibraries libraries =
-            new MavenLibraries(system.preparation().coordinates(values), cache.root());
+      if (system.buildUses(SOURCES)) {
+        MavenLibraries libraries = new MavenLibraries(system.coordinates(values), cache.root());
         values.put(SOURCES, List.of(libraries.sourcePath()));
       }
     }
-    String id = List.of(system.file(), new TreeMap<>(settings), isPatched).toString();
-    system.library().flatMap(library -> library.warning(settings)).ifPresent(this::warn);
+    String id = List.of(system.path(), new TreeMap<>(settings), isPatched).toString();
+    system
+        .preparation()
+        .library()
+        .flatMap(library -> library.warning(settings))
+        .ifPresent(this::warn);
     Path folder;
     if (areBorrowed) {
       folder =
           Path.of(
               Optional.ofNullable(folders.get(id))
                   .orElseThrow(() -> new IOException("it is not built yet")));
-    } else if (ReadyMadeSystems.contains(system.file())
-        && (system.library().isPresent()
+    } else if (ReadyMadeSystems.contains(system.path())
+        && (system.preparation().library().isPresent()
             ? Library.isRelease(settings)
             : system.operator().program().isPresent() || values.containsKey("classpath"))
         && !CoverageTool.isEnabled(settings)) {
       String key =
           system.preparation().build().map(command -> command.text(values)).orElse("")
-              + timestamps(system.preparation())
+              + timestamps(system)
               + compilerSettings();
       folder =
           cache.computeIfAbsent(system.name(), key, empty -> run(system, values, empty, cache));
@@ -247,14 +252,14 @@ final class Builds implements AutoCloseable {
   }
 
   /// Updates a system's copy of its SDK, if it has one, and returns its directory.
-  static Optional<Path> vendorSdk(NodeRecipe system) throws IOException {
-    Optional<VendoredSdk> sdk = system.preparation().sdk();
+  static Optional<Path> vendorSdk(SystemFile system) throws IOException {
+    Optional<VendoredSdk> sdk = system.preparation().vendorSdk();
     if (sdk.isEmpty()) {
       return Optional.empty();
     }
     // The lock of this entry keeps other commands out.
-    BuildCache.ofUser().update("vendor", "", _ -> sdk.get().update(system.file()));
-    return Optional.of(VendoredSdk.directory(system.file()));
+    BuildCache.ofUser().update("vendor", "", _ -> sdk.get().update(system.path()));
+    return Optional.of(VendoredSdk.directory(system.path()));
   }
 
   /// Extends `{classpath}` by what a build tool has written to `file`, if anything.
@@ -272,7 +277,7 @@ final class Builds implements AutoCloseable {
   /// Returns a command whose library reports the code that it runs, if this is a build for that.
   /// The library consists of the folders on the class path, the jars that the build has produced,
   /// and those that the system file lists, except loggers.
-  JavaCommand instrument(JavaCommand program, NodeRecipe system, Settings settings)
+  JavaCommand instrument(JavaCommand program, SystemFile system, Settings settings)
       throws IOException {
     if (!(mode instanceof BuildMode.Profile)) {
       return program;
@@ -280,7 +285,7 @@ final class Builds implements AutoCloseable {
     Map<String, List<String>> values = get(system, settings);
     Path build = Path.of(Template.fillText("{build}", values));
     Set<String> listed =
-        system.preparation().coordinates(values).stream()
+        system.coordinates(values).stream()
             .map(coordinates -> coordinates.split(":", -1))
             .map(parts -> "%s-%s.jar".formatted(parts[1], parts[parts.length - 1]))
             .filter(jar -> !LOGGER.matcher(jar).find())
@@ -371,15 +376,15 @@ final class Builds implements AutoCloseable {
 
   /// Extracts the bundled sources, downloads libraries, and returns the placeholders for them.
   private static Map<String, List<String>> inputs(
-      NodeRecipe system, Map<String, List<String>> settings, BuildCache cache) throws IOException {
+      SystemFile system, Map<String, List<String>> settings, BuildCache cache) throws IOException {
     Path bundled = bundled(cache);
-    String here = String.valueOf(bundled.resolve(system.file()).getParent());
+    String here = String.valueOf(bundled.resolve(system.path()).getParent());
     Map<String, List<String>> values = new TreeMap<>(settings);
     values.put("here", List.of(here));
     system
         .base()
-        .ifPresent(
-            file -> values.put("base", List.of(String.valueOf(bundled.resolve(file).getParent()))));
+        .ifPresent(base ->
+            values.put("base", List.of(String.valueOf(bundled.resolve(base.path()).getParent()))));
     settings.forEach((name, value) -> values.put(name, withFolders(value.getFirst(), values)));
     values.put("working-directory", List.of(Path.of("").toAbsolutePath().toString()));
     values.put("labrys-simulator", List.of(ReadyMadeSystems.simulatorIn(bundled).toString()));
@@ -392,9 +397,10 @@ final class Builds implements AutoCloseable {
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator))));
     system
+        .preparation()
         .library()
         .ifPresent(library -> values.put(Library.VERSION, List.of(library.version(settings))));
-    List<String> coordinates = system.preparation().coordinates(values);
+    List<String> coordinates = system.coordinates(values);
     if (!coordinates.isEmpty()) {
       values.put("classpath", List.of(new MavenLibraries(coordinates, cache.root()).classPath()));
     }
@@ -402,7 +408,7 @@ final class Builds implements AutoCloseable {
   }
 
   private void run(
-      NodeRecipe system, Map<String, List<String>> inputs, Path folder, BuildCache cache)
+      SystemFile system, Map<String, List<String>> inputs, Path folder, BuildCache cache)
       throws IOException {
     Optional<Template> command = system.preparation().build();
     if (command.isEmpty()) {
@@ -419,18 +425,18 @@ final class Builds implements AutoCloseable {
           BuildCommands.run(purpose, command.get().fill(values), folder, mode.buildVariables());
         };
     if (command.get().has("cache")) {
-      cache.update("cache", system.file().toString(), build);
+      cache.update("cache", system.path().toString(), build);
     } else {
       build.run(folder);
     }
   }
 
   /// Identifies the installed tools and, if the build links to it, this build of Labrys.
-  private static String timestamps(Preparation preparation) {
+  private static String timestamps(SystemFile system) {
     return Stream.concat(
-            preparation.programs().keySet().stream()
+            system.preparation().needs().keySet().stream()
                 .flatMap(name -> ExternalCommand.find(name).stream()),
-            preparation.uses("labrys-classpath") ? JavaCode.runnerClassPath() : Stream.empty())
+            system.buildUses("labrys-classpath") ? JavaCode.runnerClassPath() : Stream.empty())
         .map(file -> file + "@" + file.toFile().lastModified())
         .collect(Collectors.joining(" "));
   }

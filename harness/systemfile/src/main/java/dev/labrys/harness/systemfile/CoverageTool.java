@@ -1,7 +1,7 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.cluster.config.Yaml;
-import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.cluster.config.Doc;
+import dev.labrys.harness.systemfile.Placeholder.Scope;
 import dev.labrys.harness.systemfile.artifacts.BuildCommands;
 import dev.labrys.simulator.api.SimulatedSystem;
 import java.io.IOException;
@@ -13,17 +13,15 @@ import java.util.Map;
 import java.util.Objects;
 
 /// The field `coverage` of a system file.
-///
-/// @param libraries the Maven coordinates that join the class path while coverage is measured
-/// @param report the command that writes `{report}/index.html`, and prints the total last
-record CoverageTool(List<Template> libraries, Template report) {
-
-  static CoverageTool parse(Yaml yaml, TemplateParser templates) {
-    YamlFields fields = Field.COVERAGE.readNested(yaml);
-    return new CoverageTool(
-        templates.items(fields, Field.COVERAGE_MAVEN),
-        templates.required(fields, Field.COVERAGE_REPORT));
-  }
+record CoverageTool(
+    @Doc(
+            "Runs in `{build}` after the hunt. It must write `{report}/index.html`, and print the"
+                + " total on its last line.")
+        @Placeholders(Scope.COVERAGE)
+        Template report,
+    @Doc("Libraries that join `{classpath}` while coverage is measured.")
+        @Placeholders(Scope.LIBRARIES)
+        List<Template> maven) {
 
   static boolean isEnabled(Map<String, List<String>> values) {
     return List.of("true").equals(values.get(SimulatedSystem.COVERAGE_SETTING));

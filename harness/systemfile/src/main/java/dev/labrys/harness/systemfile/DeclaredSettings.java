@@ -105,15 +105,16 @@ public record DeclaredSettings(String system, List<Setting> all) {
   }
 
   Setting named(String name) {
-    return find(name)
-        .orElseThrow(() ->
-            new InvalidInputException(
-                "%s has no setting '%s'; %s"
-                    .formatted(
-                        system,
-                        name,
-                        all.isEmpty()
-                            ? "it takes no settings"
-                            : "expected one of " + String.join(", ", names()))));
+    return find(name).orElseThrow(() -> new InvalidInputException(describeUnknown(name)));
+  }
+
+  String describeUnknown(String name) {
+    return "%s has no setting '%s'; %s"
+        .formatted(
+            system,
+            name,
+            all.isEmpty()
+                ? "it takes no settings"
+                : "expected one of " + String.join(", ", names()));
   }
 }

@@ -52,10 +52,6 @@ import java.util.function.Function;
 /// The program of a system defined in a YAML file.
 final class DescribedProgram
     implements Program,
-        Program.Admin,
-        Program.Snapshots,
-        Program.Rejoining,
-        Program.DataFiles,
         Program.KeyPrefix,
         Program.Replicas,
         Program.Portable,
@@ -64,7 +60,7 @@ final class DescribedProgram
   private static final Duration ADMIN_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration PREFIX_TIMEOUT = Duration.ofSeconds(15);
 
-  private final NodeRecipe file;
+  private final SystemFile file;
   private final Builds builds;
   private final Launcher launcher;
   private final Runbook runbook;
@@ -106,7 +102,7 @@ final class DescribedProgram
             system,
             endpoints,
             () ->
-                hasJavaClient() && file.gateway().isEmpty()
+                hasJavaClient() && file.clients().gateway().isEmpty()
                     ? Optional.of(clients())
                     : Optional.empty(),
             node -> launched.getOrDefault(node, Map.of("id", List.of(node.name()))));
@@ -116,7 +112,7 @@ final class DescribedProgram
                 : file.operator().runbook(launcher, this::task))
             .with(system.extensions().commands());
     this.runbook =
-        file.client().orElse(null) instanceof SqlFields
+        file.clients().sql().isPresent()
             ? declared.then(SqlFields.trial(file, this::clients, system, declared.timeout()))
             : declared;
   }
@@ -141,7 +137,7 @@ final class DescribedProgram
 
   @Override
   public boolean needsCommonAddresses() {
-    return file.addresses() == NodeRecipe.Addresses.COMMON;
+    return file.server().addresses() == ServerFields.Addresses.COMMON;
   }
 
   /// Returns the values of the cluster-wide placeholders. The first call downloads libraries and
@@ -150,8 +146,8 @@ final class DescribedProgram
     if (values.isEmpty()) {
       try {
         Map<String, List<String>> built = builds.get(file, system.options());
-        if (file.client().isPresent()) {
-          JavaClient client = file.client().get();
+        if (file.clients().javaClient().isPresent()) {
+          JavaClient client = file.clients().javaClient().get();
           clients = Optional.of(client.factory(builds.classLoader(client.paths(built)), built));
         }
         values = built;
@@ -175,7 +171,7 @@ final class DescribedProgram
         placeholders,
         setup.node().equals(peers(setup).getFirst()) && !rejoined.containsKey(setup.node()),
         rejoined.containsKey(setup.node())
-            ? file.admin().rejoin().orElseThrow().fill(placeholders)
+            ? file.clients().rejoin().orElseThrow().template().fill(placeholders)
             : List.of(),
         variables(setup));
   }
@@ -187,7 +183,7 @@ final class DescribedProgram
 
   private Map<String, String> variables(NodeSetup setup) {
     Map<String, String> variables = new TreeMap<>();
-    if (file.addresses() == NodeRecipe.Addresses.HTTP_PROXY) {
+    if (file.server().addresses() == ServerFields.Addresses.HTTP_PROXY) {
       variables.putAll(proxies.environment(setup));
     }
     file.fixesForNodes(system.options())
@@ -304,7 +300,7 @@ final class DescribedProgram
 
   @Override
   public List<String> crashMessages() {
-    return file.crashMessages();
+    return file.server().crashMessages();
   }
 
   /// Returns the status of a node, or empty if the system does not report one or the node's gateway
@@ -346,10 +342,10 @@ final class DescribedProgram
   @Override
   public Set<Capability> offers() {
     Set<Capability> offered = new HashSet<>();
-    if (file.admin().isAllowed(system.credentials())) {
-      offered.addAll(file.admin().capabilities());
+    if (file.clients().mayAdminister(system.credentials())) {
+      offered.addAll(file.clients().capabilities());
     }
-    if (!file.dataFiles().isEmpty()) {
+    if (!file.server().files().isEmpty()) {
       offered.add(Capability.DAMAGE_FILES);
     }
     return offered;
@@ -368,7 +364,7 @@ final class DescribedProgram
 
   @Override
   public boolean rejoinsEmpty() {
-    return file.admin().rejoin().isPresent();
+    return file.clients().rejoin().isPresent();
   }
 
   @Override
@@ -426,7 +422,7 @@ final class DescribedProgram
 
   /// Sends a request about the key prefix, and returns whether the system supports it.
   private boolean sendPrefix(NodeId node, Address client, String verb) throws IOException {
-    if (!file.admin().requests().contains(Administration.Request.PREFIX)) {
+    if (!file.clients().admin().contains(ClientFields.AdminRequest.PREFIX)) {
       return false;
     }
     startGateways(new TreeMap<>(Map.of(node, client)));
@@ -452,7 +448,7 @@ final class DescribedProgram
   @Override
   public boolean holds(NodeFiles.Part part, Path name) {
     return name.getFileSystem()
-        .getPathMatcher("glob:" + file.dataFiles().getOrDefault(part, ""))
+        .getPathMatcher("glob:" + file.server().files().of(part))
         .matches(name);
   }
 
@@ -475,7 +471,7 @@ final class DescribedProgram
 
   @Override
   public boolean readsLocally(String model) {
-    return file.admin().requests().contains(Administration.Request.LOCAL_GET)
+    return file.clients().admin().contains(ClientFields.AdminRequest.LOCAL_GET)
         && !hasJavaClient()
         && !file.operations().models().contains(model);
   }
@@ -491,8 +487,8 @@ final class DescribedProgram
   @Override
   public Optional<ReplicaHash> hash(NodeId node, Function<String, Address> ports)
       throws IOException {
-    if (!file.admin().requests().contains(Administration.Request.HASH)
-        || !file.admin().isAllowed(system.credentials())) {
+    if (!file.clients().admin().contains(ClientFields.AdminRequest.HASH)
+        || !file.clients().mayAdminister(system.credentials())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -506,7 +502,7 @@ final class DescribedProgram
   }
 
   private boolean hasJavaClient() {
-    return file.client().isPresent() || system.extensions().client().isPresent();
+    return file.clients().javaClient().isPresent() || system.extensions().client().isPresent();
   }
 
   /// Starts the missing gateways together, because each may wait for the others.
@@ -533,7 +529,7 @@ final class DescribedProgram
     Map<String, String> hosts = new TreeMap<>();
     NodeSetup setup = setups.get(node);
     if (setup != null
-        && file.gateway().orElseThrow().has("cluster")
+        && file.clients().gateway().orElseThrow().has("cluster")
         && setup.listen(clientPort()).host().equals(node.name())) {
       clients.forEach((each, proxy) -> hosts.put(each.name(), proxy.host()));
     }
@@ -544,7 +540,7 @@ final class DescribedProgram
   public Optional<List<String>> gateway(NodeSetup setup, Address listen) {
     Map<NodeId, Address> clients = new TreeMap<>();
     setup.nodes().forEach(node -> clients.put(node, setup.advertised(node, CLIENT_PORT)));
-    return file.gateway().map(_ -> gatewayCommand(setup.node(), listen, clients));
+    return file.clients().gateway().map(_ -> gatewayCommand(setup.node(), listen, clients));
   }
 
   /// @param clients the address at which clients reach each node
@@ -568,7 +564,7 @@ final class DescribedProgram
             setup.isPresent() && ports().contains(ADMIN_PORT)
                 ? setup.get().direct(ADMIN_PORT).toString()
                 : ""));
-    return file.gateway().orElseThrow().fill(placeholders);
+    return file.clients().gateway().orElseThrow().fill(placeholders);
   }
 
   /// Closes all connections and stops all gateways.

@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 ///
 /// @param perNode the settings that may have a value for each node
 record DescribedSimulation(
-    NodeRecipe file,
+    SystemFile file,
     Settings values,
     List<String> perNode,
     Builds builds,
@@ -142,7 +142,7 @@ record DescribedSimulation(
 
   @Override
   public Nodes open() throws IOException {
-    return new LibraryNodes(adapter().open(), perNode, file.adapterFunctions());
+    return new LibraryNodes(adapter().open(), perNode, file.simulation().adapterFunctions());
   }
 
   @Override
@@ -207,6 +207,6 @@ record DescribedSimulation(
     Map<String, String> environment = new TreeMap<>();
     file.environment().forEach((name, value) -> environment.put(name, value.text(placeholders)));
     builds.mode().addNodeVariables(environment);
-    return new Command(file.simulate().orElseThrow().fill(placeholders), environment);
+    return new Command(file.simulation().simulate().orElseThrow().fill(placeholders), environment);
   }
 }

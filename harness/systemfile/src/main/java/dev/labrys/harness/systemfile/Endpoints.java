@@ -35,7 +35,7 @@ final class Endpoints implements Closeable {
   /// longer than a status request may.
   private static final Duration MIN_COMMAND_TIMEOUT = Duration.ofSeconds(2);
 
-  private final NodeRecipe file;
+  private final SystemFile file;
   private final SystemSettings system;
   private final HttpTranslator http;
   private final Dialer dialer;
@@ -44,11 +44,11 @@ final class Endpoints implements Closeable {
   /// Reused for status requests, because many servers start a thread for each connection.
   private final Map<NodeId, LineConnection> idleConnections = new ConcurrentHashMap<>();
 
-  Endpoints(NodeRecipe file, SystemSettings system, Dialer transport) {
+  Endpoints(SystemFile file, SystemSettings system, Dialer transport) {
     this.file = file;
     this.system = system;
     boolean speaksHttp =
-        file.server().http().hasRequests()
+        file.clients().http().hasRequests()
             || file.variants().stream().anyMatch(role -> role.server().leader().isPresent());
     Optional<Tls> tls = system.credentials().tls();
     Dialer secured =
@@ -57,8 +57,8 @@ final class Endpoints implements Closeable {
             : transport;
     this.http =
         new HttpTranslator(
-            file.server().http(), secured, system.options().values(), system.credentials());
-    this.dialer = file.server().http().hasRequests() ? http : transport;
+            file.clients().http(), secured, system.options().values(), system.credentials());
+    this.dialer = file.clients().http().hasRequests() ? http : transport;
   }
 
   Dialer dialer() {
@@ -71,7 +71,7 @@ final class Endpoints implements Closeable {
 
   /// Returns whether gateways run as processes of this machine.
   boolean startsGateways() {
-    return file.gateway().isPresent() && system.deployment() != Deployment.SIMULATION;
+    return file.clients().gateway().isPresent() && system.deployment() != Deployment.SIMULATION;
   }
 
   /// Starts the gateway of a node, unless it is running. See [Gateway#start].
@@ -123,41 +123,42 @@ final class Endpoints implements Closeable {
   ///
   /// @param placeholders those of the node
   NodeStatus role(
-      ServerFields.Leader leader,
-      Runbook.Access node,
-      Map<String, List<String>> placeholders,
-      Duration timeout)
+      Leader leader, Runbook.Access node, Map<String, List<String>> placeholders, Duration timeout)
       throws IOException {
     requireRunning(node);
-    Pattern leads = compile(leader.leads(), placeholders);
-    return new LeaderPatterns(leads, leader.term())
-        .status(() ->
-            switch (leader.source()) {
-              case ServerFields.Source.Url(String port, String path) -> {
-                HttpResponse response =
-                    http.get(node.address(port), path, dialer.ticker().nanos() + timeout.toNanos());
-                yield response.status() + " " + response.body();
-              }
-              case ServerFields.Source.Command _ when system.deployment() == Deployment.RUNNING ->
-                  throw new IOException("the placeholders of the command are not known");
-              case ServerFields.Source.Command(Template words) ->
-                  node.run(
-                      _ -> words.fill(placeholders),
-                      Collections.max(List.of(timeout, MIN_COMMAND_TIMEOUT)));
-              case ServerFields.Source.Log(String until) ->
-                  lastLines(leader, until, node, placeholders).getOrDefault(Groups.MAIN, "");
-            });
+    return new LeaderPatterns(compile(leader.leads(), placeholders), leader.term())
+        .status(() -> readRole(leader, node, placeholders, timeout));
+  }
+
+  private String readRole(
+      Leader leader, Runbook.Access node, Map<String, List<String>> placeholders, Duration timeout)
+      throws IOException {
+    if (leader.url().isPresent()) {
+      Leader.Url url = leader.url().get();
+      long deadline = dialer.ticker().nanos() + timeout.toNanos();
+      HttpResponse response = http.get(node.address(url.port()), url.path(), deadline);
+      return response.status() + " " + response.body();
+    }
+    if (leader.run().isEmpty()) {
+      return lastLines(leader, node, placeholders).getOrDefault(Groups.MAIN, "");
+    }
+    if (system.deployment() == Deployment.RUNNING) {
+      throw new IOException("the placeholders of the command are not known");
+    }
+    return node.run(
+        _ -> leader.run().get().fill(placeholders),
+        Collections.max(List.of(timeout, MIN_COMMAND_TIMEOUT)));
   }
 
   /// Finds the role of a node in each group that its log has mentioned since its last start.
   Map<String, NodeStatus> loggedGroups(
-      ServerFields.Leader leader, Runbook.Access node, Map<String, List<String>> placeholders)
+      Leader leader, Runbook.Access node, Map<String, List<String>> placeholders)
       throws IOException {
     requireRunning(node);
     LeaderPatterns patterns =
         new LeaderPatterns(compile(leader.leads(), placeholders), leader.term());
     Map<String, NodeStatus> groups = new HashMap<>();
-    lastLines(leader, ((ServerFields.Source.Log) leader.source()).until(), node, placeholders)
+    lastLines(leader, node, placeholders)
         .forEach((group, line) -> groups.put(group, patterns.parse(line)));
     groups.remove(Groups.MAIN);
     return groups;
@@ -171,13 +172,12 @@ final class Endpoints implements Closeable {
 
   /// Returns the last line that begins or ends a leadership, by the name of its group.
   private static Map<String, String> lastLines(
-      ServerFields.Leader leader,
-      String until,
-      Runbook.Access node,
-      Map<String, List<String>> placeholders)
+      Leader leader, Runbook.Access node, Map<String, List<String>> placeholders)
       throws IOException {
     return node.lastLines(
-        compile("(?:%s)|(?:%s)".formatted(leader.leads(), until), placeholders),
+        compile(
+            "(?:%s)|(?:%s)".formatted(leader.leads(), leader.until().orElseThrow().text()),
+            placeholders),
         line ->
             leader
                 .group()

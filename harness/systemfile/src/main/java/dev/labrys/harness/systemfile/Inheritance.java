@@ -7,41 +7,30 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
 /// Applies the field `extends` of a system file.
 final class Inheritance {
-  private static final List<Field> MERGED =
-      List.of(
-          Field.SETTINGS,
-          Field.ENVIRONMENT,
-          Field.TEMPLATES,
-          Field.COMMANDS,
-          Field.ROLES,
-          Field.GROUPS,
-          Field.VARY);
+  private static final List<String> MERGED =
+      List.of("settings", "environment", "templates", "commands", "roles", "groups", "vary");
 
   private Inheritance() {}
 
-  /// Returns the bundled file that a file extends, if any.
-  static Optional<Path> base(YamlFields file) {
-    return file.optional(
-        Field.EXTENDS.key(),
-        yaml ->
-            ReadyMadeSystems.fileOf(YamlFields.name(yaml))
-                .orElseThrow(() -> yaml.error("expected a built-in system; see 'labrys systems'")));
+  /// Returns the bundled file that the field names.
+  static Path base(Yaml name) {
+    return ReadyMadeSystems.fileOf(YamlFields.name(name))
+        .orElseThrow(() -> name.error("expected a built-in system; see 'labrys systems'"));
   }
 
   /// Returns `document` with the fields that it inherits.
   static Yaml apply(Yaml document) {
     YamlFields own = YamlFields.of(document);
-    boolean hasCompose = own.fields().containsKey(Field.COMPOSE.key());
+    boolean hasCompose = own.has("compose");
     if (hasCompose) {
       ComposeFields.requireNoNodeFields(own);
     }
-    return base(own)
+    return own.optional("extends", Inheritance::base)
         .map(file -> YamlReader.read(ReadyMadeSystems.text(file).replace("{here}", "{base}")))
         .map(YamlFields::of)
         .map(base -> merge(hasCompose ? ComposeFields.inherited(base) : base, own))
@@ -52,10 +41,10 @@ final class Inheritance {
     requireUsedSettings(base, own);
     Map<String, Yaml> all = new LinkedHashMap<>(base.fields());
     all.putAll(own.fields());
-    for (Field field : MERGED) {
+    for (String field : MERGED) {
       Map<String, Yaml> entries = entries(base, field);
-      if (field == Field.VARY) {
-        entries.keySet().removeAll(entries(own, Field.SETTINGS).keySet());
+      if (field.equals("vary")) {
+        entries.keySet().removeAll(entries(own, "settings").keySet());
       }
       entries(own, field)
           .forEach((key, value) ->
@@ -63,27 +52,25 @@ final class Inheritance {
                   key,
                   value,
                   switch (field) {
-                    case SETTINGS -> Inheritance::withDefault;
-                    case ROLES -> Inheritance::withFields;
+                    case "settings" -> Inheritance::withDefault;
+                    case "roles" -> Inheritance::withFields;
                     default -> (_, later) -> later;
                   }));
-      all.put(field.key(), new Yaml.Mapping(own.mapping().line(), entries));
+      all.put(field, new Yaml.Mapping(own.mapping().line(), entries));
     }
     return new Yaml.Mapping(own.mapping().line(), all);
   }
 
   /// Rejects a new setting that would be reported without having any effect.
   private static void requireUsedSettings(YamlFields base, YamlFields own) {
-    Set<String> known = new TreeSet<>(entries(base, Field.SETTINGS).keySet());
-    if (base.fields().containsKey(Field.PROGRAM.key())
-        || own.fields().containsKey(Field.PROGRAM.key())
-        || own.fields().containsKey(Field.IMAGE.key())) {
+    Set<String> known = new TreeSet<>(entries(base, "settings").keySet());
+    if (base.has("program") || own.has("program") || own.has("image")) {
       known.addAll(Releases.SETTINGS);
     }
-    for (Yaml command : entries(own, Field.COMMANDS).values()) {
-      known.addAll(entries(YamlFields.of(command), Field.COMMANDS_WHEN).keySet());
+    for (Yaml command : entries(own, "commands").values()) {
+      known.addAll(entries(YamlFields.of(command), "when").keySet());
     }
-    entries(own, Field.SETTINGS)
+    entries(own, "settings")
         .forEach((name, yaml) -> {
           if (!known.contains(name) && !ComposeFields.uses(own.mapping(), name)) {
             throw yaml.error(
@@ -93,8 +80,8 @@ final class Inheritance {
         });
   }
 
-  private static Map<String, Yaml> entries(YamlFields file, Field field) {
-    return new LinkedHashMap<>(file.map(field.key(), yaml -> yaml));
+  private static Map<String, Yaml> entries(YamlFields file, String field) {
+    return new LinkedHashMap<>(file.map(field, yaml -> yaml));
   }
 
   private static Yaml withFields(Yaml inherited, Yaml own) {

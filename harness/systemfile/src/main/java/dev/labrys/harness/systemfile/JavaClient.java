@@ -1,9 +1,9 @@
 package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.ClientFactory;
+import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.config.Yaml;
-import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.harness.systemfile.Placeholder.Scope;
 import dev.labrys.harness.systemfile.access.LoadedClients;
 import java.io.File;
 import java.nio.file.Path;
@@ -32,15 +32,13 @@ sealed interface JavaClient permits JavaClient.Named, SqlFields {
   }
 
   /// The field `client` of a system file.
-  record Named(String className, List<Template> classPath, boolean findsLeader)
+  record Named(
+      @Doc(key = "class", value = "The name of its class.") String className,
+      @Doc(key = "classpath", value = "Its jars and directories, relative to this file.")
+          @Placeholders(Scope.PATHS)
+          List<Template> classPath,
+      @Doc("Whether it chooses the nodes by itself.") boolean findsLeader)
       implements JavaClient {
-    static Named parse(Yaml yaml, TemplateParser templates) {
-      YamlFields fields = Field.CLIENT.readNested(yaml);
-      return new Named(
-          YamlFields.text(fields.required(Field.CLIENT_CLASS.key())),
-          templates.items(fields, Field.CLIENT_CLASSPATH),
-          YamlFields.isTrue(fields.required(Field.CLIENT_FINDS_LEADER.key())));
-    }
 
     @Override
     public ClientFactory factory(ClassLoader loader, Map<String, List<String>> values) {

@@ -221,7 +221,7 @@ record LabTree(Path directory, Language language, Part implemented) {
         ReadyMadeSystems.text(file)
             .replace("@THROUGH@", implemented.name())
             .replace("@DIRECTORY@", "'" + directory.toString().replace("'", "''") + "'");
-    return SystemFile.parse(file, text, Optional.of(this));
+    return SystemFileParser.parse(file, text, Optional.of(this));
   }
 
   /// Returns a sentence that names the parts that are not tested; empty if there are none.

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 ///
 /// @param settings the values of all settings
 /// @param image the image from which the programs of the nodes come; empty if there is none
-record Launcher(NodeRecipe file, Builds builds, Settings settings, String image) {
+record Launcher(SystemFile file, Builds builds, Settings settings, String image) {
   static final String PROGRAM = "program";
 
   Releases releases() {
@@ -172,12 +172,12 @@ record Launcher(NodeRecipe file, Builds builds, Settings settings, String image)
 
   /// Returns the entry of `node` in a list of members.
   String member(NodeSetup setup, NodeId node) {
-    return file.of(node).memberFormat().text(memberValues(setup, node));
+    return file.of(node).server().memberFormat().text(memberValues(setup, node));
   }
 
   /// Returns the address at which the node of `setup` reaches `node`.
   Address dial(NodeSetup setup, NodeId node) {
-    if (file.addresses() == NodeRecipe.Addresses.HTTP_PROXY) {
+    if (file.server().addresses() == ServerFields.Addresses.HTTP_PROXY) {
       return HttpProxies.address(setup, node);
     }
     return node.equals(setup.node()) ? setup.listen(Program.PEER_PORT) : setup.peer(node);
@@ -225,8 +225,8 @@ record Launcher(NodeRecipe file, Builds builds, Settings settings, String image)
       boolean isFirst,
       List<String> arguments,
       Map<String, String> variables) {
-    NodeRecipe role = file.of(node);
-    ServerFields.Start start = isFirst ? role.server().firstNode() : role.server().otherNodes();
+    SystemFile role = file.of(node);
+
     List<String> unset = unset();
     SortedMap<String, String> environment = new TreeMap<>(variables);
     if (isLocal()) {
@@ -242,10 +242,8 @@ record Launcher(NodeRecipe file, Builds builds, Settings settings, String image)
     Function<Template, List<String>> fill = template -> template.without(unset).fill(values);
     List<String> command =
         new ArrayList<>(
-            start.command(
-                fill.apply(role.start().orElseThrow()),
-                fill,
-                Objects.requireNonNull(values.get("data")).getFirst()));
+            role.server()
+                .command(isFirst, fill, Objects.requireNonNull(values.get("data")).getFirst()));
     command.addAll(arguments);
     Map<String, String> files = new HashMap<>(role.operator().templates());
     files.replaceAll((_, text) -> Template.fillText(text, values));
@@ -277,8 +275,8 @@ record Launcher(NodeRecipe file, Builds builds, Settings settings, String image)
     for (Release release : releases().all()) {
       Map<String, List<String>> own = values(release);
       List<String> programs = new ArrayList<>(own.getOrDefault(PROGRAM, List.of()));
-      for (NodeRecipe role : file.variants()) {
-        String first = role.start().orElseThrow().fill(own).getFirst();
+      for (SystemFile role : file.variants()) {
+        String first = role.server().start().orElseThrow().fill(own).getFirst();
         if (first.startsWith("/") && !first.matches("(/usr)?/s?bin/.*")) {
           programs.add(first);
         }
@@ -303,9 +301,10 @@ record Launcher(NodeRecipe file, Builds builds, Settings settings, String image)
     if (image.isEmpty()) {
       for (Release release : releases().all()) {
         Map<String, List<String>> own = values(release);
-        for (NodeRecipe role : file.variants()) {
+        for (SystemFile role : file.variants()) {
           paths.addAll(
-              file.preparation().installations(role.start().orElseThrow().fill(own).getFirst()));
+              file.preparation()
+                  .installations(role.server().start().orElseThrow().fill(own).getFirst()));
         }
         if (isLocal()) {
           paths.addAll(
@@ -327,7 +326,9 @@ record Launcher(NodeRecipe file, Builds builds, Settings settings, String image)
     for (Release release : releases().all()) {
       Map<String, List<String>> values = values(release);
       ExternalCommand.find(
-              values.getOrDefault(PROGRAM, file.start().orElseThrow().fill(values)).getFirst())
+              values
+                  .getOrDefault(PROGRAM, file.server().start().orElseThrow().fill(values))
+                  .getFirst())
           .ifPresent(programs::add);
     }
     return programs;
@@ -339,7 +340,8 @@ record Launcher(NodeRecipe file, Builds builds, Settings settings, String image)
     if (!image.isEmpty()) {
       return Optional.empty();
     }
-    return file.version()
+    return file.server()
+        .version()
         .map(command -> {
           try {
             String output =

@@ -1,9 +1,8 @@
 package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.SystemMissingException;
+import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.config.Yaml;
-import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.harness.systemfile.artifacts.BuildCommands;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
@@ -18,10 +17,11 @@ import java.util.regex.Pattern;
 
 /// The field `library` of a system file. The setting of the same name selects a release or a
 /// working tree of it.
-///
-/// @param name its name in its registry
-/// @param minorVersions the supported minor versions, such as `3.7`
-record Library(String name, List<String> minorVersions, String defaultVersion) {
+record Library(
+    @Doc("Its name in its package registry.") String name,
+    @Doc(key = "versions", value = "The minor versions that may be selected: `[\"3.6\", \"3.7\"]`.")
+        List<String> minorVersions,
+    DeclaredSettings settings) {
   static final String SETTING = "library";
 
   /// The placeholder for [#version].
@@ -29,15 +29,14 @@ record Library(String name, List<String> minorVersions, String defaultVersion) {
 
   private static final Pattern RELEASE = Pattern.compile("v?((\\d+\\.\\d+)([.-][\\w.-]+)?)");
 
-  static Library parse(Yaml yaml, Map<String, String> settings) {
-    YamlFields fields = Field.LIBRARY.readNested(yaml);
-    if (!settings.containsKey(SETTING)) {
-      throw yaml.error("declare the default version as 'library' under 'settings'");
-    }
-    return new Library(
-        YamlFields.text(fields.required(Field.LIBRARY_NAME.key())),
-        fields.items(Field.LIBRARY_VERSIONS.key(), YamlFields::text),
-        settings.get(SETTING));
+  Library {
+    InvalidInputException.require(
+        settings.defaults().has(SETTING),
+        "declare the default version as 'library' under 'settings'");
+  }
+
+  String defaultVersion() {
+    return settings.defaults().text(SETTING);
   }
 
   static boolean isRelease(Map<String, List<String>> values) {
@@ -57,12 +56,12 @@ record Library(String name, List<String> minorVersions, String defaultVersion) {
     Matcher release = RELEASE.matcher(selected);
     // Given only a minor version, a build tool would choose the patch, which must be on record.
     if (release.matches()
-        && (release.group(3) != null || minorVersions.contains(defaultVersion))
+        && (release.group(3) != null || minorVersions.contains(defaultVersion()))
         && (minorVersions.contains(release.group(2)) || isNewer(release.group(2)))) {
       return release.group(1);
     }
     if (selected.startsWith("/") && Files.isDirectory(Path.of(selected))) {
-      return defaultVersion;
+      return defaultVersion();
     }
     throw new InvalidInputException(
         "library=%s: expected a version %s.x of %s, or a directory with its source"
@@ -72,7 +71,7 @@ record Library(String name, List<String> minorVersions, String defaultVersion) {
   /// Like [#version], but without validation.
   String releaseOrDefault(String selected) {
     Matcher release = RELEASE.matcher(selected);
-    return release.matches() ? release.group(1) : defaultVersion;
+    return release.matches() ? release.group(1) : defaultVersion();
   }
 
   /// Returns a warning if the selected release is newer than those that the adapter was tested

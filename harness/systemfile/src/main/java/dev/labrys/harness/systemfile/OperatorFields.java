@@ -1,16 +1,19 @@
 package dev.labrys.harness.systemfile;
 
+import static dev.labrys.cluster.config.InvalidFieldException.require;
+
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Settings;
-import dev.labrys.cluster.VariedSetting;
+import dev.labrys.cluster.config.Default;
+import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.harness.systemfile.Placeholder.Scope;
 import dev.labrys.history.record.FaultEffect;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,24 +21,55 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The fields of a system file that describe what operators do. [Field] describes the components.
+/// The fields of a system file that describe what operators do.
 record OperatorFields(
-    Optional<String> program,
-    Optional<Template> install,
-    Map<String, String> templates,
-    Optional<Duration> startTimeout,
-    List<DeclaredTask> setup,
-    List<Command> commands,
-    Procedure upgrade,
-    Procedure downgrade) {
+    @Doc(
+            "The time limit for starting a node, otherwise 30s (60s in containers), and for"
+                + " gateways, steps and commands, otherwise 60s.")
+        Optional<Duration> startTimeout,
+    @Doc(
+            "The names and texts of configuration files, which are written to `{templates}` before"
+                + " each start. The placeholders of `start` are replaced, and other braces kept.")
+        Map<String, String> templates,
+    @Doc(
+            "Steps that follow the start of all nodes and gateways. Each is repeated until it"
+                + " succeeds. They don't follow a restart, except when `systems check` has deleted"
+                + " all data; gateways keep running then.")
+        List<DeclaredTask> setup,
+    @Doc(
+            "The name of the server's binary, for `{program}`. It adds the setting `version`: a"
+                + " release number, a path, or `installed`, which is the default. Like `image`, it"
+                + " adds `upgrade-to` and `downgrade-to`.")
+        Optional<String> program,
+    @Doc(
+            "Installs the release `{version}` as `bin/PROGRAM` in its working directory, which is"
+                + " then cached.")
+        @Placeholders(Scope.PATHS)
+        Optional<Template> install,
+    @Doc("The vendor's steps, as in `setup`. They may use `{target-version}`.")
+        @Default(Default.EMPTY)
+        Procedure upgrade,
+    @Doc("Like `upgrade`.") @Default(Default.EMPTY) Procedure downgrade,
+    @Doc(key = "commands", value = "The commands of the fault `command`, by name.")
+        Map<String, DeclaredCommand> declaredCommands) {
   /// The placeholder of command lines for the ID of the server's process.
   static final String PID = "pid";
 
-  private static final String EACH = "each";
-  private static final String TARGET_VERSION = "target-version";
+  static final String EACH = "each";
+  static final String TARGET_VERSION = "target-version";
 
   /// A request of the line protocol, or else a command line.
   record Call(Template template, boolean isRequest) {
+    static Call parse(Yaml yaml, boolean isRequest, TemplateParser templates) {
+      return new Call(
+          isRequest
+              ? templates
+                  .with("id", "number", "nodes", "all", "advertise")
+                  .parseText(yaml, Scope.SETTINGS)
+              : templates.with(PID).parse(yaml, Scope.START),
+          isRequest);
+    }
+
     /// Returns this call with one placeholder substituted.
     Call with(String placeholder, String value) {
       return new Call(
@@ -47,13 +81,113 @@ record OperatorFields(
     }
   }
 
-  record DeclaredTask(Call call, boolean isOnEachNode, Optional<String> role) {}
+  /// The nodes on which a step is performed.
+  enum Nodes {
+    ONE,
+    EACH
+  }
 
-  record Procedure(List<DeclaredTask> before, List<DeclaredTask> after) {}
+  /// The name of a declared role.
+  record RoleName(String text) {
+    static RoleName parse(Yaml yaml, Set<String> roles) {
+      if (!roles.contains(YamlFields.text(yaml))) {
+        throw yaml.error("expected one of the roles " + roles);
+      }
+      return new RoleName(YamlFields.text(yaml));
+    }
+  }
 
-  /// @param required for each of these settings, the values with which it is available
+  /// A step of a setup or of a procedure.
+  record DeclaredTask(
+      @Doc(
+              "A request of the line protocol, which must be answered with `ok`. It may use"
+                  + " settings, `{id}`, `{number}`, `{advertise}`, `{all}`, and `{nodes}`, which is"
+                  + " the names of all nodes, separated by spaces.")
+          Optional<Call> request,
+      @Doc(
+              "Instead, a command with the placeholders of `start`, and `{pid}` while the node"
+                  + " runs. It runs where the node does, with its environment. It is skipped for a"
+                  + " cluster file.")
+          Optional<Call> run,
+      @Doc("`one` node, which is another in each attempt, or `each` in turn.") @Default("one")
+          Nodes on,
+      @Doc("The role of those nodes, if not any.") Optional<RoleName> role) {
+    Call call() {
+      return request.or(() -> run).orElseThrow();
+    }
+  }
+
+  record Procedure(
+      @Doc("Before the first node is upgraded.") List<DeclaredTask> before,
+      @Doc("Once all nodes are upgraded.") List<DeclaredTask> after) {}
+
+  /// An entry of `commands`.
+  record DeclaredCommand(
+      @Doc("As in `setup`.") Optional<Call> request,
+      @Doc("As in `setup`.") Optional<Call> run,
+      @Doc(
+              "The request or command that heals the fault. It is repeated until it succeeds, also"
+                  + " after a restart.")
+          Optional<Call> undo,
+      @Doc(
+              "Any of `may-crash`, `may-depose-leader`, `changes-membership`, `fails-writes`,"
+                  + " `delays-writes`, `cuts-off-clients`, `corrupts-data` and"
+                  + " `loses-durable-data`.")
+          List<FaultEffect> effects,
+      @Doc(
+              "Text in the report of the crash that `may-crash` excuses. Without it, only a"
+                  + " shutdown or a kill is excused.")
+          Optional<String> crashMessage,
+      @Doc("Values of `{each}`. Each makes a command named `NAME.VALUE`.") List<String> each,
+      @Doc("The values of settings that the command needs.") @Default(Default.EMPTY)
+          SettingValues when) {
+    /// After these effects, the node may have to be restarted or repaired.
+    private static final Set<FaultEffect> LASTING =
+        Set.of(
+            FaultEffect.MAY_CRASH,
+            FaultEffect.FAILS_WRITES,
+            FaultEffect.CORRUPTS_DATA,
+            FaultEffect.LOSES_DURABLE_DATA);
+
+    DeclaredCommand {
+      require(
+          Runbook.Declaration.EFFECTS.containsAll(effects),
+          "effects",
+          "expected one of " + Runbook.Declaration.EFFECTS);
+      require(
+          crashMessage.isEmpty() || effects.contains(FaultEffect.MAY_CRASH),
+          "crash-message",
+          "'crash-message' requires the effect 'may-crash'");
+    }
+
+    /// Returns one command for each value of `each`, or a single one if there are none.
+    Stream<Command> expand(String name) {
+      Set<FaultEffect> all = new HashSet<>(effects);
+      if (undo.isEmpty() && Collections.disjoint(effects, LASTING)) {
+        all.add(FaultEffect.INSTANTANEOUS);
+      }
+      Call call = request.or(() -> run).orElseThrow();
+      if (each.isEmpty()) {
+        return Stream.of(
+            new Command(new Runbook.Declaration(name, all, crashMessage), call, undo, when));
+      }
+      return each.stream()
+          .map(value ->
+              new Command(
+                  new Runbook.Declaration(
+                      name + "." + value.replaceAll("[^\\w.-]", "-"),
+                      all,
+                      crashMessage.map(
+                          text -> Template.fillText(text, Map.of(EACH, List.of(value))))),
+                  call.with(EACH, value),
+                  undo.map(healing -> healing.with(EACH, value)),
+                  when));
+    }
+  }
+
+  /// @param required the values of settings with which it is available
   record Command(
-      Runbook.Declaration declared, Call call, Optional<Call> undo, List<VariedSetting> required) {}
+      Runbook.Declaration declared, Call call, Optional<Call> undo, SettingValues required) {}
 
   /// Returns the task that performs a call.
   @FunctionalInterface
@@ -61,152 +195,32 @@ record OperatorFields(
     Runbook.Task task(Call call);
   }
 
-  static OperatorFields parse(
-      YamlFields file, TemplateParser templates, DeclaredSettings settings) {
-    Optional<String> program = file.optional(Field.PROGRAM.key(), YamlFields::name);
-    Optional<Template> install = templates.optional(file, Field.INSTALL);
-    if (install.isPresent() && (program.isEmpty() || !install.get().has(Releases.VERSION))) {
-      throw file.required(Field.INSTALL.key())
-          .error("'install' requires the field 'program', and must use {version}");
+  OperatorFields {
+    require(program.stream().allMatch(YamlFields::isName), "program", YamlFields.EXPECTED_NAME);
+    require(
+        templates.keySet().stream().allMatch(YamlFields::isName),
+        "templates",
+        YamlFields.EXPECTED_NAME);
+    require(
+        install.isEmpty() || (program.isPresent() && install.get().has(Releases.VERSION)),
+        "install",
+        "'install' requires the field 'program', and must use {version}");
+    for (String name : declaredCommands.keySet()) {
+      require(
+          name.matches("[\\w-]+") && !name.equals(Runbook.Declaration.ANY.name()),
+          "commands",
+          "command name '%s' is invalid or reserved".formatted(name));
     }
-    Map<String, String> texts = new HashMap<>();
-    file.map(Field.TEMPLATES.key(), yaml -> yaml)
-        .forEach((name, yaml) ->
-            texts.put(YamlFields.name(new Yaml.Scalar(yaml.line(), name)), YamlFields.text(yaml)));
-    return new OperatorFields(
-        program,
-        install,
-        Map.copyOf(texts),
-        file.optional(Field.START_TIMEOUT.key(), YamlFields::duration),
-        steps(file, Field.SETUP, templates),
-        file.map(Field.COMMANDS.key(), Field.COMMANDS::readNested).entrySet().stream()
-            .flatMap(entry -> parseCommands(entry.getKey(), entry.getValue(), templates, settings))
-            .toList(),
-        procedure(file, Field.UPGRADE, templates.with(TARGET_VERSION)),
-        procedure(file, Field.DOWNGRADE, templates.with(TARGET_VERSION)));
   }
 
-  private static Procedure procedure(YamlFields file, Field field, TemplateParser templates) {
-    return file.optional(field.key(), Field.UPGRADE::readNested)
-        .map(fields ->
-            new Procedure(
-                steps(fields, Field.UPGRADE_BEFORE, templates),
-                steps(fields, Field.UPGRADE_AFTER, templates)))
-        .orElse(new Procedure(List.of(), List.of()));
-  }
-
-  private static List<DeclaredTask> steps(
-      YamlFields parent, Field field, TemplateParser templates) {
-    return parent.items(
-        field.key(),
-        yaml -> {
-          YamlFields step = Field.SETUP.readNested(yaml);
-          Yaml on = step.required(Field.SETUP_ON.key());
-          return new DeclaredTask(
-              call(step, templates),
-              switch (YamlFields.text(on)) {
-                case "one" -> false;
-                case "each" -> true;
-                default -> throw on.error("expected 'one' or 'each'");
-              },
-              step.optional(
-                  Field.SETUP_ROLE.key(),
-                  role -> {
-                    if (!templates.roles().contains(YamlFields.text(role))) {
-                      throw role.error("expected one of the roles " + templates.roles());
-                    }
-                    return YamlFields.text(role);
-                  }));
-        });
-  }
-
-  private static Call call(YamlFields fields, TemplateParser templates) {
-    boolean isRequest = fields.fields().containsKey(Field.SETUP_REQUEST.key());
-    if (isRequest == fields.fields().containsKey(Field.SETUP_RUN.key())) {
-      throw fields.mapping().error("expected either 'request' or 'run'");
-    }
-    return call(
-        fields.required((isRequest ? Field.SETUP_REQUEST : Field.SETUP_RUN).key()),
-        isRequest,
-        templates);
-  }
-
-  private static Call call(Yaml yaml, boolean isRequest, TemplateParser templates) {
-    // A request is one word, so that it keeps its quotes.
-    return new Call(
-        isRequest
-            ? Template.parse(
-                new Yaml.Sequence(yaml.line(), List.of(yaml)),
-                templates
-                    .with("id")
-                    .with("number")
-                    .with("nodes")
-                    .with("all")
-                    .with("advertise")
-                    .settings())
-            : templates.with(PID).parse(yaml, Field.START),
-        isRequest);
-  }
-
-  private static Stream<Command> parseCommands(
-      String name, YamlFields fields, TemplateParser plain, DeclaredSettings settings) {
-    if (!name.matches("[\\w-]+") || name.equals(Runbook.Declaration.ANY.name())) {
-      throw fields.mapping().error("command name '%s' is invalid or reserved".formatted(name));
-    }
-    List<String> values = fields.items(Field.COMMANDS_EACH.key(), YamlFields::text);
-    TemplateParser templates = values.isEmpty() ? plain : plain.with(EACH);
-    Call call = call(fields, templates);
-    Optional<Call> undo =
-        fields.optional(Field.COMMANDS_UNDO.key(), yaml -> call(yaml, call.isRequest(), templates));
-    Set<FaultEffect> effects =
-        new HashSet<>(fields.items(Field.COMMANDS_EFFECTS.key(), OperatorFields::effect));
-    Optional<String> message =
-        fields.optional(Field.COMMANDS_CRASH_MESSAGE.key(), YamlFields::text);
-    if (message.isPresent() && !effects.contains(FaultEffect.MAY_CRASH)) {
-      throw fields.mapping().error("'crash-message' requires the effect 'may-crash'");
-    }
-    // After these effects, the node may have to be restarted or repaired.
-    Set<FaultEffect> lasting =
-        Set.of(
-            FaultEffect.MAY_CRASH,
-            FaultEffect.FAILS_WRITES,
-            FaultEffect.CORRUPTS_DATA,
-            FaultEffect.LOSES_DURABLE_DATA);
-    if (undo.isEmpty() && Collections.disjoint(effects, lasting)) {
-      effects.add(FaultEffect.INSTANTANEOUS);
-    }
-    List<VariedSetting> required =
-        fields
-            .optional(Field.COMMANDS_WHEN.key(), yaml -> HuntFields.values(yaml, settings))
-            .orElse(List.of());
-    return values.isEmpty()
-        ? Stream.of(
-            new Command(new Runbook.Declaration(name, effects, message), call, undo, required))
-        : values.stream()
-            .map(value ->
-                new Command(
-                    new Runbook.Declaration(
-                        name + "." + value.replaceAll("[^\\w.-]", "-"),
-                        effects,
-                        message.map(text -> Template.fillText(text, Map.of(EACH, List.of(value))))),
-                    call.with(EACH, value),
-                    undo.map(each -> each.with(EACH, value)),
-                    required));
-  }
-
-  private static FaultEffect effect(Yaml yaml) {
-    return Runbook.Declaration.EFFECTS.stream()
-        .filter(effect -> effect.toString().equals(YamlFields.text(yaml)))
-        .findFirst()
-        .orElseThrow(() -> yaml.error("expected one of " + Runbook.Declaration.EFFECTS));
+  private Stream<Command> commands() {
+    return declaredCommands.entrySet().stream()
+        .flatMap(entry -> entry.getValue().expand(entry.getKey()));
   }
 
   /// Returns the commands that are available with these settings.
   Stream<Command> commandsWith(Settings settings) {
-    return commands.stream()
-        .filter(command ->
-            command.required().stream()
-                .allMatch(each -> each.values().contains(settings.text(each.name()))));
+    return commands().filter(command -> command.required().include(settings));
   }
 
   /// Returns the configuration files and command lines, whose paths must exist for the nodes.
@@ -217,7 +231,7 @@ record OperatorFields(
                     setup, upgrade.before(), upgrade.after(), downgrade.before(), downgrade.after())
                 .flatMap(List::stream)
                 .map(DeclaredTask::call),
-            commands.stream()
+            commands()
                 .flatMap(
                     command -> Stream.concat(Stream.of(command.call()), command.undo().stream())));
     return Stream.concat(
@@ -234,7 +248,7 @@ record OperatorFields(
     }
     return new Runbook(
         startTimeout,
-        bind(Field.SETUP, setup, launcher, caller),
+        bind("setup", setup, launcher, caller),
         bindCommands(launcher, caller),
         launcher.releases().initial(),
         versions);
@@ -254,14 +268,14 @@ record OperatorFields(
     List<DeclaredTask> requests = setup.stream().filter(step -> step.call().isRequest()).toList();
     return new Runbook(
         startTimeout,
-        bind(Field.SETUP, requests, launcher, caller),
+        bind("setup", requests, launcher, caller),
         bindCommands(launcher, caller),
         Release.OLDER,
         Map.of());
   }
 
   private Runbook.Version version(Release release, Launcher launcher, Caller caller) {
-    Field field = release == Release.NEWER ? Field.UPGRADE : Field.DOWNGRADE;
+    String field = release == Release.NEWER ? "upgrade" : "downgrade";
     Procedure procedure = release == Release.NEWER ? upgrade : downgrade;
     Caller withTarget =
         call ->
@@ -273,15 +287,19 @@ record OperatorFields(
   }
 
   private static List<Runbook.Step> bind(
-      Field field, List<DeclaredTask> steps, Launcher launcher, Caller caller) {
+      String field, List<DeclaredTask> steps, Launcher launcher, Caller caller) {
     return steps.stream()
         .map(step ->
             new Runbook.Step(
                 "the %s step '%s'"
                     .formatted(field, String.join(" ", step.call().template().words())),
                 caller.task(step.call()),
-                step.isOnEachNode(),
-                node -> step.role().map(launcher.file().roles().nameOf(node)::equals).orElse(true),
+                step.on() == Nodes.EACH,
+                node ->
+                    step.role()
+                        .map(RoleName::text)
+                        .map(launcher.file().roles().nameOf(node)::equals)
+                        .orElse(true),
                 false))
         .toList();
   }

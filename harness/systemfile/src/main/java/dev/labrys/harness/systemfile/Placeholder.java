@@ -1,6 +1,5 @@
 package dev.labrys.harness.systemfile;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -83,34 +82,33 @@ public enum Placeholder {
     MEMBER,
     GATEWAY;
 
-    public List<Field> fields() {
-      return switch (this) {
-        case PATHS ->
-            List.of(
-                Field.BUILD,
-                Field.INSTALL,
-                Field.SIMULATE,
-                Field.START,
-                Field.ENVIRONMENT,
-                Field.VERSION,
-                Field.GATEWAY,
-                Field.CLIENT_CLASSPATH,
-                Field.COVERAGE_REPORT);
-        case RELEASE ->
-            Stream.concat(PATHS.fields().stream(), Stream.of(Field.MAVEN, Field.COVERAGE_MAVEN))
-                .toList();
-        case BUILD -> List.of(Field.BUILD);
-        case COVERAGE -> List.of(Field.COVERAGE_REPORT);
-        case IDENTITY -> List.of(Field.START, Field.ENVIRONMENT, Field.MEMBER_FORMAT);
-        case ROLE -> List.of(Field.START, Field.ENVIRONMENT, Field.MEMBER_FORMAT, Field.GATEWAY);
-        case NODE -> List.of(Field.START, Field.ENVIRONMENT);
-        case MEMBER -> List.of(Field.MEMBER_FORMAT);
-        case GATEWAY -> List.of(Field.GATEWAY);
-      };
-    }
-
     public Stream<Placeholder> placeholders() {
       return Stream.of(Placeholder.values()).filter(placeholder -> placeholder.group == this);
+    }
+  }
+
+  /// A kind of field, which determines the placeholders that it accepts.
+  public enum Scope {
+    SETTINGS,
+    URL,
+    LIBRARIES(Group.RELEASE),
+    PATHS(Group.PATHS, Group.RELEASE),
+    BUILD(Group.PATHS, Group.RELEASE, Group.BUILD),
+    COVERAGE(Group.PATHS, Group.RELEASE, Group.COVERAGE),
+    START(Group.PATHS, Group.RELEASE, Group.IDENTITY, Group.ROLE, Group.NODE),
+    MEMBER(Group.IDENTITY, Group.ROLE, Group.MEMBER),
+    GATEWAY(Group.PATHS, Group.RELEASE, Group.ROLE, Group.GATEWAY);
+
+    // The set is unmodifiable.
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final Set<Group> groups;
+
+    Scope(Group... groups) {
+      this.groups = Set.of(groups);
+    }
+
+    public boolean accepts(Group group) {
+      return groups.contains(group);
     }
   }
 
@@ -127,10 +125,6 @@ public enum Placeholder {
 
   static boolean isBuiltIn(String name) {
     return Stream.of(values()).flatMap(Placeholder::names).anyMatch(name::equals);
-  }
-
-  boolean isAcceptedBy(Field field) {
-    return group.fields().contains(field);
   }
 
   /// Returns the name of this placeholder and, for an address, the names of its parts.

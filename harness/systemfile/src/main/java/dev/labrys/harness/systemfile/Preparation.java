@@ -1,12 +1,12 @@
 package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.SystemMissingException;
+import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.harness.systemfile.Placeholder.Scope;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,45 +15,37 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The steps to perform before the first node starts.
-///
-/// @param programs the required programs, each with installation instructions
-/// @param sdk the SDK that the build needs a copy of
-/// @param libraries the Maven coordinates of the required libraries
-/// @param build the command that builds the nodes
-/// @param coverage the tool that measures their coverage
+/// The fields of a system file about what precedes the start of the first node.
 record Preparation(
-    Map<String, String> programs,
-    Optional<VendoredSdk> sdk,
-    List<Template> libraries,
-    Optional<Template> build,
-    Optional<CoverageTool> coverage) {
-
-  Preparation {
-    programs = Collections.unmodifiableMap(new LinkedHashMap<>(programs));
-    libraries = List.copyOf(libraries);
-  }
-
-  /// Returns whether the libraries or the build depend on a placeholder.
-  boolean uses(String placeholder) {
-    return Stream.concat(libraries.stream(), build.stream())
-        .anyMatch(step -> step.has(placeholder));
-  }
-
-  /// Returns the Maven coordinates of the libraries.
-  List<String> coordinates(Map<String, List<String>> values) {
-    Stream<Template> tools =
-        coverage.isPresent() && CoverageTool.isEnabled(values)
-            ? coverage.get().libraries().stream()
-            : Stream.empty();
-    return Stream.concat(libraries.stream(), tools).map(library -> library.text(values)).toList();
-  }
+    @Doc("Programs that must be on the `PATH`, each with a hint: `{go: install Go}`.")
+        Map<String, String> needs,
+    @Doc(
+            "`go`, `rust`, `python` or `java`. Each build first updates a copy of that SDK in"
+                + " `.labrys`, beside this file. Commit it.")
+        Optional<VendoredSdk> vendorSdk,
+    @Doc("Java libraries to download for `{classpath}`, each as `GROUP:ARTIFACT:VERSION`.")
+        @Placeholders(Scope.LIBRARIES)
+        List<Template> maven,
+    @Doc(
+            "Builds the nodes. It runs in `{build}` with the environment of Labrys, once per"
+                + " `labrys` command and combination of the settings that it uses.")
+        @Placeholders(Scope.BUILD)
+        Optional<Template> build,
+    @Doc(
+            "Lets `--set library=` select a release or a directory of the library, which runs"
+                + " then record. Declare the default release as the setting `library`, and pass"
+                + " `{library}` to `build`. Omit this to test only your working tree.")
+        Optional<Library> library,
+    @Doc(
+            "Enables `hunt --coverage`. It adds the setting `coverage`, which is then `true`, so"
+                + " that `build` can instrument the code.")
+        Optional<CoverageTool> coverage) {
 
   /// Checks that all programs are installed.
   ///
   /// @throws SystemMissingException with installation instructions if one is missing
   void requirePrograms(String system) {
-    programs.forEach((program, hint) -> {
+    needs.forEach((program, hint) -> {
       if (ExternalCommand.find(program).isEmpty()) {
         throw new SystemMissingException(
             "%s needs the program '%s', which is not on the PATH: %s"
@@ -76,7 +68,7 @@ record Preparation(
   Set<Path> installations(String program) throws IOException {
     Set<Path> folders = new TreeSet<>();
     for (Path file :
-        Stream.concat(Stream.of(program), programs.keySet().stream())
+        Stream.concat(Stream.of(program), needs.keySet().stream())
             .flatMap(name -> ExternalCommand.find(name).stream())
             .toList()) {
       for (Path path : List.of(file.normalize(), file.toRealPath())) {

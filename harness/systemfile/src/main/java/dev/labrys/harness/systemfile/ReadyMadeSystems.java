@@ -89,7 +89,7 @@ final class ReadyMadeSystems {
   private static List<SystemUnderTest> parse() {
     return FILES.keySet().stream()
         .filter(file -> file.endsWith(file.getName(1) + ".yaml"))
-        .map(file -> SystemFile.parse(file, text(file), Optional.empty()))
+        .map(file -> SystemFileParser.parse(file, text(file), Optional.empty()))
         .sorted(Comparator.comparing(SystemUnderTest::name))
         .toList();
   }

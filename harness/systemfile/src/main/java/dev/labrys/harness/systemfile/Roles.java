@@ -1,7 +1,10 @@
 package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.config.Default;
+import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.RecordBinder;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.history.record.Topology;
@@ -10,6 +13,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -18,43 +22,67 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// The fields `roles` and `groups` of a system file.
+/// The field `roles` of a system file.
 ///
 /// @param all empty if all nodes are alike
-record Roles(List<Role> all, List<Topology.Rule> rules) {
-  static final Roles NONE = new Roles(List.of(), List.of());
+public record Roles(List<Role> all) {
+  static final Roles NONE = new Roles(List.of());
 
   /// The fields that a role may have for itself.
-  static final List<Field> OWN_FIELDS =
+  public static final List<String> OWN_FIELDS =
       List.of(
-          Field.START,
-          Field.INIT,
-          Field.FIRST_NODE,
-          Field.OTHER_NODES,
-          Field.IMAGE,
-          Field.PORTS,
-          Field.ENVIRONMENT,
-          Field.TEMPLATES,
-          Field.READY,
-          Field.MEMBER_FORMAT,
-          Field.STATUS,
-          Field.GROUP_STATUS,
-          Field.LEADER);
+          "start",
+          "init",
+          "first-node",
+          "other-nodes",
+          "image",
+          "ports",
+          "environment",
+          "templates",
+          "ready",
+          "member-format",
+          "status",
+          "group-status",
+          "leader");
 
   private static final int MAX_NODES = 15;
 
   /// A kind of node.
   ///
-  /// @param recipe the system as it would be if all nodes had this role
-  record Role(String name, List<NodeId> nodes, boolean servesClients, NodeRecipe recipe) {}
+  /// @param file the system as it would be if all nodes had this role
+  record Role(String name, List<NodeId> nodes, boolean servesClients, SystemFile file) {}
+
+  /// The fields of a role, besides its [#OWN_FIELDS].
+  public record Entry(
+      @Doc("The number of its nodes, or their names.") Yaml nodes,
+      @Doc("Whether they get clients.") @Default("true") boolean servesClients) {}
+
+  /// An entry of the field `groups`.
+  record Group(
+      @Doc("The healthy members: a number, or `all`.") @Default("majority") Quorum quorum,
+      @Doc("Whether only a member that was in sync may lead.") boolean inSync,
+      @Doc("The groups that must be available too.") List<String> dependsOn) {}
+
+  /// @param members a number, or a constant of [Topology.Rule]
+  record Quorum(int members) {
+    static Quorum parse(Yaml yaml) {
+      return new Quorum(
+          switch (YamlFields.text(yaml)) {
+            case "majority" -> Topology.Rule.MAJORITY;
+            case "all" -> Topology.Rule.ALL;
+            case String text when text.matches("\\d+") -> YamlFields.integer(yaml, 1, MAX_NODES);
+            default -> throw yaml.error("expected 'majority', 'all' or a number");
+          });
+    }
+  }
 
   /// Returns the fields of each role: those of the file, unless the role has its own. Each role
   /// gets the ports of all, because its nodes may dial any.
   static SequencedMap<String, YamlFields> expand(YamlFields file) {
-    Map<String, YamlFields> own = file.map(Field.ROLES.key(), YamlFields::of);
+    Map<String, YamlFields> own = file.map("roles", YamlFields::of);
     List<Yaml> ports =
         Stream.concat(Stream.of(file), own.values().stream())
-            .flatMap(fields -> fields.items(Field.PORTS.key(), yaml -> yaml).stream())
+            .flatMap(fields -> fields.items("ports", yaml -> yaml).stream())
             .collect(
                 Collectors.toMap(
                     YamlFields::text, yaml -> yaml, (first, _) -> first, LinkedHashMap::new))
@@ -70,33 +98,31 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
                     .formatted(name));
       }
       Map<String, Yaml> fields = new LinkedHashMap<>(file.fields());
-      fields.putAll(Field.ROLES.readNested(role.mapping(), OWN_FIELDS).fields());
-      for (Field merged : List.of(Field.ENVIRONMENT, Field.TEMPLATES)) {
-        Map<String, Yaml> entries = new LinkedHashMap<>(file.map(merged.key(), yaml -> yaml));
-        entries.putAll(role.map(merged.key(), yaml -> yaml));
-        fields.put(merged.key(), new Yaml.Mapping(role.mapping().line(), entries));
+      OWN_FIELDS.stream().filter(role::has).forEach(key -> fields.put(key, role.required(key)));
+      for (String merged : List.of("environment", "templates")) {
+        Map<String, Yaml> entries = new LinkedHashMap<>(file.map(merged, yaml -> yaml));
+        entries.putAll(role.map(merged, yaml -> yaml));
+        fields.put(merged, new Yaml.Mapping(role.mapping().line(), entries));
       }
-      fields.put(Field.PORTS.key(), new Yaml.Sequence(role.mapping().line(), ports));
-      expanded.put(name, new YamlFields(role.mapping(), fields));
+      fields.put("ports", new Yaml.Sequence(role.mapping().line(), ports));
+      expanded.put(name, YamlFields.of(new Yaml.Mapping(role.mapping().line(), fields)));
     });
     return expanded;
   }
 
   /// Parses the fields of a file, given a parser for those of each [expanded][#expand] role.
-  static Roles parse(YamlFields file, Function<YamlFields, NodeRecipe> parser) {
+  static Roles parse(YamlFields file, Function<YamlFields, SystemFile> parser) {
+    Map<String, Entry> entries =
+        file.map("roles", yaml -> new RecordBinder().bind(Entry.class, yaml, OWN_FIELDS));
     List<Role> all = new ArrayList<>();
     expand(file)
-        .forEach((name, fields) ->
-            all.add(
-                new Role(
-                    name,
-                    nodes(name, fields.required(Field.ROLES_NODES.key())),
-                    YamlFields.isTrue(fields.required(Field.ROLES_SERVES_CLIENTS.key())),
-                    parser.apply(fields))));
-    List<Topology.Rule> rules = new ArrayList<>();
-    file.map(Field.GROUPS.key(), Field.GROUPS::readNested)
-        .forEach((name, fields) -> rules.add(rule(name, fields)));
-    Roles roles = new Roles(List.copyOf(all), List.copyOf(rules));
+        .forEach((name, fields) -> {
+          Entry entry = Objects.requireNonNull(entries.get(name));
+          all.add(
+              new Role(
+                  name, nodes(name, entry.nodes()), entry.servesClients(), parser.apply(fields)));
+        });
+    Roles roles = new Roles(List.copyOf(all));
     if (!all.isEmpty()) {
       roles.check(file);
     }
@@ -104,29 +130,29 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
   }
 
   private void check(YamlFields file) {
-    Yaml yaml = file.required(Field.ROLES.key());
+    Yaml yaml = file.required("roles");
     if (all.stream().noneMatch(Role::servesClients)) {
       throw yaml.error("at least one role must serve clients");
     }
     if (nodes().size() > MAX_NODES || Set.copyOf(nodes()).size() < nodes().size()) {
       throw yaml.error("expected up to %d nodes, each in one role".formatted(MAX_NODES));
     }
-    if (all.stream().map(role -> role.recipe().image().isEmpty()).distinct().count() > 1) {
+    if (all.stream().map(role -> role.file().server().image().isEmpty()).distinct().count() > 1) {
       throw yaml.error("either all roles have an 'image', or none");
     }
-    NodeRecipe any = all.getFirst().recipe();
-    if (any.driver() != NodeRecipe.DriverName.BINARY) {
+    SystemFile any = all.getFirst().file();
+    if (any.driver() != SystemFile.DriverName.BINARY) {
       throw yaml.error("a system with roles can't be simulated: omit 'driver'");
     }
-    if (all.stream().anyMatch(role -> role.recipe().nodesUse("events"))) {
+    if (all.stream().anyMatch(role -> role.file().nodesUse("events"))) {
       throw yaml.error("the events of nodes must be those of one Raft group: omit {events}");
     }
-    if (file.fields().containsKey(Field.CLUSTER_SIZES.key())) {
+    if (file.has("cluster-sizes")) {
       throw yaml.error("the roles determine the number of nodes: omit 'cluster-sizes'");
     }
-    Set<Administration.Request> requests = any.admin().requests();
-    if (requests.contains(Administration.Request.MEMBERS)
-        || requests.contains(Administration.Request.TRANSFER)) {
+    List<ClientFields.AdminRequest> requests = any.clients().admin();
+    if (requests.contains(ClientFields.AdminRequest.MEMBERS)
+        || requests.contains(ClientFields.AdminRequest.TRANSFER)) {
       throw yaml.error(
           "'members' and 'transfer' under 'admin' need one leader for all nodes: with roles,"
               + " declare them under 'commands'");
@@ -139,20 +165,6 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
         : IntStream.rangeClosed(1, YamlFields.integer(yaml, 1, MAX_NODES))
             .mapToObj(number -> new NodeId(role + number))
             .toList();
-  }
-
-  private static Topology.Rule rule(String name, YamlFields fields) {
-    Yaml quorum = fields.required(Field.GROUPS_QUORUM.key());
-    return new Topology.Rule(
-        name,
-        switch (YamlFields.text(quorum)) {
-          case "majority" -> Topology.Rule.MAJORITY;
-          case "all" -> Topology.Rule.ALL;
-          case String text when text.matches("\\d+") -> YamlFields.integer(quorum, 1, MAX_NODES);
-          default -> throw quorum.error("expected 'majority', 'all' or a number");
-        },
-        YamlFields.isTrue(fields.required(Field.GROUPS_IN_SYNC.key())),
-        fields.items(Field.GROUPS_DEPENDS_ON.key(), YamlFields::text));
   }
 
   /// Returns the nodes that Labrys starts; empty if there are no roles.
@@ -193,8 +205,8 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
 
   /// Returns the topology of a cluster with these nodes, which need not have all roles.
   ///
-  /// @param file the recipe of the whole system
-  Topology topology(List<NodeId> nodes, NodeRecipe file) {
+  /// @param file the file of the whole system
+  Topology topology(List<NodeId> nodes, SystemFile file) {
     return new Topology(
         all.stream()
             .map(role ->
@@ -202,16 +214,23 @@ record Roles(List<Role> all, List<Topology.Rule> rules) {
                     role.name(),
                     select(role.name(), nodes).stream().map(NodeId::name).toList(),
                     role.servesClients(),
-                    reportsGroups(role.recipe())))
+                    reportsGroups(role.file())))
             .filter(role -> !role.nodes().isEmpty())
             .toList(),
-        rules,
+        file.groups().entrySet().stream()
+            .map(entry ->
+                new Topology.Rule(
+                    entry.getKey(),
+                    entry.getValue().quorum().members(),
+                    entry.getValue().inSync(),
+                    entry.getValue().dependsOn()))
+            .toList(),
         file.variants().stream().anyMatch(this::reportsGroups));
   }
 
   /// The status of a node with a role is that of a group with the role's name.
-  private boolean reportsGroups(NodeRecipe recipe) {
-    ServerFields server = recipe.server();
+  private boolean reportsGroups(SystemFile file) {
+    ServerFields server = file.server();
     return server.answersGroups()
         || server.logsGroups()
         || (server.reportsStatus() && !all.isEmpty());

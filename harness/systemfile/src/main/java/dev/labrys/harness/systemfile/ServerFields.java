@@ -1,190 +1,204 @@
 package dev.labrys.harness.systemfile;
 
-import dev.labrys.cluster.Program;
-import dev.labrys.cluster.config.Yaml;
-import dev.labrys.cluster.config.YamlFields;
+import static dev.labrys.cluster.config.InvalidFieldException.require;
+
+import dev.labrys.cluster.LogPatterns;
+import dev.labrys.cluster.NodeFiles;
+import dev.labrys.cluster.config.Default;
+import dev.labrys.cluster.config.Doc;
+import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.host.ShellWords;
-import dev.labrys.cluster.keyvalue.http.HttpMapping;
+import dev.labrys.harness.systemfile.Placeholder.Scope;
+import dev.labrys.history.record.Milestone;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The fields of a system file about a server's ports, its first start, and how clients reach it.
-/// [Field] describes them.
-///
-/// @param ports the names of further ports for peers
+/// The fields of a system file about how a server is started and observed.
 record ServerFields(
-    List<String> ports,
-    boolean clientsUsePeerPort,
-    Start firstNode,
-    Start otherNodes,
-    HttpMapping http,
-    Optional<Leader> leader,
-    boolean answersStatus,
-    boolean answersGroups) {
+    @Doc(
+            "Starts one node, which serves [the line protocol](line-protocol.md) on `{client}`. It"
+                + " runs in `{data}`, or in the working directory of its image, and must recover"
+                + " from `{data}` after a kill. Required by the drivers `binary` and `jvm`.")
+        @Placeholders(Scope.START)
+        Optional<Template> start,
+    @Doc("The text for each node in `{others}` and `{all}`.")
+        @Default("{id}={dial}")
+        @Placeholders(Scope.MEMBER)
+        Template memberFormat,
+    @Doc(
+            "`per-link`: each node dials a peer at a different address, that of the link's proxy."
+                + " `common`: all use the same host name, as libraries that replicate addresses"
+                + " need; listen on exactly `{peer}`. It requires Linux, and for processes root or"
+                + " user namespaces. `ip`: all use the same IP address, which implies `--links"
+                + " kernel`. `http-proxy`: all use the same address, speak plain HTTP, and honor"
+                + " `HTTP_PROXY`.")
+        @Default("per-link")
+        Addresses addresses,
+    @Doc(
+            "The names of further ports for peers, each behind the proxies. `[election]` adds the"
+                + " placeholder `{election-port}` to `start` and `member-format`; its host is that"
+                + " of `{peer}`. It requires `addresses: common` or `ip`.")
+        List<String> ports,
+    @Doc(
+            "`peer` if clients and peers share one port. `{client}` is then `{peer}`, and each"
+                + " still has its own proxy.")
+        @Default("own")
+        ClientPort clientPort,
+    @Doc(
+            "Prepares `{data}` before each start at which it is empty, with the placeholders and"
+                + " the environment of `start`. Meanwhile the directory has the file"
+                + " `.labrys-init`. An image needs `sh`, `ls`, `find`, `rm` and `sync`.")
+        @Placeholders(Scope.START)
+        Optional<Template> init,
+    @Doc("What differs for `n1`, unless it has rejoined without its data.") @Default(Default.EMPTY)
+        Start firstNode,
+    @Doc("Like `first-node`.") @Default(Default.EMPTY) Start otherNodes,
+    @Doc(
+            "Text that a node prints when it is ready. Without it, a node is ready when"
+                + " `{client}` accepts connections.")
+        Optional<String> ready,
+    @Doc(
+            key = "status",
+            value =
+                "Whether nodes answer the request [`status`](line-protocol.md#status). Without it"
+                    + " or `leader`, faults can't aim at the leader.")
+        boolean answersStatus,
+    @Doc(key = "group-status", value = "Whether nodes answer [`groups`](line-protocol.md#groups).")
+        boolean answersGroups,
+    @Doc(
+            "[Finds the leader](line-protocol.md#leaders-without-status) of a server without"
+                + " `status`, by one of `url`, `run` and `log`. Patterns are regular expressions.")
+        Optional<Leader> leader,
+    @Doc("Prints the version for reports on its first line.") @Placeholders(Scope.PATHS)
+        Optional<Template> version,
+    @Doc(
+            "Log messages that indicate a crash even if the process keeps running: `[\"panic:\","
+                + " FATAL]`. Exits are always detected.")
+        List<String> crashMessages,
+    @Doc(
+            "Regular expressions for lines of a node's output. Hunts count them, and say if none"
+                + " appeared.")
+        @Default(Default.EMPTY)
+        Milestones logPatterns,
+    @Doc(
+            "How messages between nodes are [delimited](faults.md#links), such as `lines` or"
+                + " `length:4:big`. It enables the fault `unreliable`.")
+        Optional<String> framing,
+    @Doc("Glob patterns within `{data}`, for the fault `corrupt`.") @Default(Default.EMPTY)
+        DataFiles files,
+    @Doc(
+            "An image, which may contain `{version}`, or the path of a Dockerfile, starting with"
+                + " `.` or `/`. It makes containers the default. If `start` begins with an option,"
+                + " it is passed to the entry point. `build` and `gateway` still run on the host;"
+                + " `needs` and `version` are ignored.")
+        @Default(Default.EMPTY)
+        String image,
+    @Doc("[A Compose file](../how-to/compose.md) and its nodes, instead of `start`.")
+        Optional<ComposeSpec> compose) {
   private static final int MAX_PORTS = 16;
 
+  /// How nodes address each other.
+  enum Addresses {
+    /// Each node can use a different address for the same peer, so every link can have its own
+    /// proxy.
+    PER_LINK,
+    /// All nodes must use the same host name and port for a peer.
+    COMMON,
+    /// All nodes must use the same IP address and port for a peer.
+    IP,
+    /// All nodes must use the same address for a peer, and reach it through an HTTP proxy.
+    HTTP_PROXY
+  }
+
+  /// The port on which a node serves clients.
+  enum ClientPort {
+    OWN,
+    PEER
+  }
+
   /// What differs between the first node and the others.
-  record Start(Optional<Template> init, Optional<Template> arguments) {
-    /// Returns the whole command of a node, given that of `start`.
-    List<String> command(List<String> start, Function<Template, List<String>> fill, String data) {
-      List<String> command = new ArrayList<>();
-      init.map(fill)
-          .map(ShellWords::join)
-          .ifPresent(line -> command.addAll(List.of("/bin/sh", "-c", initScript(line), data)));
-      command.addAll(start);
-      arguments.map(fill).ifPresent(command::addAll);
-      return command;
+  record Start(
+      @Doc("Replaces `init`.") @Placeholders(Scope.START) Optional<Template> init,
+      @Doc("Follow those of `start`, at every start.") @Placeholders(Scope.START)
+          Optional<Template> arguments) {}
+
+  /// The lines of a node's output that show milestones.
+  record Milestones(
+      @Doc("The node has installed another node's snapshot.") Optional<Pattern> snapshotTransfer,
+      @Doc("It has compacted its log.") Optional<Pattern> compaction) {
+    LogPatterns patterns() {
+      Map<Milestone, Pattern> patterns = new EnumMap<>(Milestone.class);
+      snapshotTransfer.ifPresent(pattern -> patterns.put(Milestone.SNAPSHOT_TRANSFER, pattern));
+      compaction.ifPresent(pattern -> patterns.put(Milestone.COMPACTION, pattern));
+      return new LogPatterns(patterns);
     }
   }
 
-  /// Where to look for a node's role.
-  sealed interface Source {
-    record Url(String port, String path) implements Source {}
+  /// The glob patterns of a node's files.
+  record DataFiles(
+      @Doc("The log, such as `wal/*`.") @Default(Default.EMPTY) String log,
+      @Doc("The snapshots.") @Default(Default.EMPTY) String snapshot,
+      @Doc("The term and the vote.") @Default(Default.EMPTY) String vote) {
+    String of(NodeFiles.Part part) {
+      return switch (part) {
+        case LOG -> log;
+        case SNAPSHOT -> snapshot;
+        case VOTE -> vote;
+      };
+    }
 
-    record Command(Template words) implements Source {}
-
-    /// The output of the node.
-    ///
-    /// @param until is found in the lines that end a leadership
-    record Log(String until) implements Source {}
+    boolean isEmpty() {
+      return log.isEmpty() && snapshot.isEmpty() && vote.isEmpty();
+    }
   }
 
-  /// The field `leader`.
+  ServerFields {
+    for (String name : ports) {
+      require(
+          name.matches("[a-z][a-z0-9-]*") && !Placeholder.isBuiltIn(name + "-port"),
+          "ports",
+          "port name '%s' is invalid or reserved".formatted(name));
+    }
+    require(
+        ports.isEmpty() || addresses == Addresses.COMMON || addresses == Addresses.IP,
+        "ports",
+        "'ports' requires 'addresses: common', or else 'ip'");
+    require(
+        ports.size() <= MAX_PORTS && Set.copyOf(ports).size() == ports.size(),
+        "ports",
+        "expected up to %d different names".formatted(MAX_PORTS));
+    require(
+        Stream.of(init, firstNode.init(), otherNodes.init()).allMatch(Optional::isEmpty)
+            || start.filter(command -> !command.words().getFirst().startsWith("-")).isPresent(),
+        "start",
+        "with 'init', 'start' must begin with its program");
+  }
+
+  /// Returns the whole command of a node.
   ///
-  /// @param leads a regular expression with placeholders
-  record Leader(Source source, String leads, Optional<Pattern> term, Optional<Pattern> group) {}
-
-  /// Returns the names under `ports`, which the other fields need as placeholders.
-  static List<String> portNames(YamlFields file, NodeRecipe.Addresses addresses) {
-    List<String> names =
-        file.items(
-            Field.PORTS.key(),
-            yaml -> {
-              String name = YamlFields.text(yaml);
-              if (!name.matches("[a-z][a-z0-9-]*") || Placeholder.isBuiltIn(name + "-port")) {
-                throw yaml.error("port name '%s' is invalid or reserved".formatted(name));
-              }
-              if (addresses != NodeRecipe.Addresses.COMMON
-                  && addresses != NodeRecipe.Addresses.IP) {
-                throw yaml.error("'ports' requires 'addresses: common', or else 'ip'");
-              }
-              return name;
-            });
-    if (names.size() > MAX_PORTS || Set.copyOf(names).size() < names.size()) {
-      throw file.required(Field.PORTS.key())
-          .error("expected up to %d different names".formatted(MAX_PORTS));
-    }
-    return names;
+  /// @param isFirst whether it is the first node of its role
+  List<String> command(boolean isFirst, Function<Template, List<String>> fill, String data) {
+    Start own = isFirst ? firstNode : otherNodes;
+    List<String> command = new ArrayList<>();
+    own.init()
+        .or(() -> init)
+        .map(fill)
+        .map(ShellWords::join)
+        .ifPresent(line -> command.addAll(List.of("/bin/sh", "-c", initScript(line), data)));
+    command.addAll(fill.apply(start.orElseThrow()));
+    own.arguments().map(fill).ifPresent(command::addAll);
+    return command;
   }
 
-  static ServerFields parse(YamlFields file, TemplateParser templates) {
-    Optional<Template> init =
-        file.optional(Field.INIT.key(), yaml -> templates.parse(yaml, Field.START));
-    Yaml clientPort = file.required(Field.CLIENT_PORT.key());
-    ServerFields fields =
-        new ServerFields(
-            templates.ports(),
-            switch (YamlFields.text(clientPort)) {
-              case "own" -> false;
-              case "peer" -> true;
-              default -> throw clientPort.error("expected 'own' or 'peer'");
-            },
-            start(file, Field.FIRST_NODE, init, templates),
-            start(file, Field.OTHER_NODES, init, templates),
-            file.optional(Field.HTTP.key(), yaml -> HttpMapping.parse(yaml, templates.settings()))
-                .orElse(HttpMapping.NONE),
-            file.optional(
-                Field.LEADER.key(), yaml -> leader(Field.LEADER.readNested(yaml), templates)),
-            YamlFields.isTrue(file.required(Field.STATUS.key())),
-            YamlFields.isTrue(file.required(Field.GROUP_STATUS.key())));
-    if (fields.http.hasRequests()
-        && Stream.of(Field.GATEWAY, Field.CLIENT)
-            .map(Field::key)
-            .anyMatch(file.fields()::containsKey)) {
-      throw file.required(Field.HTTP.key())
-          .error("'http' replaces 'gateway' and 'client': omit them");
-    }
-    if (fields.commands().findAny().isPresent()
-        && templates.required(file, Field.START).words().getFirst().startsWith("-")) {
-      throw file.required(Field.START.key())
-          .error("with 'init', 'start' must begin with its program");
-    }
-    return fields;
-  }
-
-  private static Start start(
-      YamlFields file, Field field, Optional<Template> init, TemplateParser templates) {
-    Optional<YamlFields> own = file.optional(field.key(), Field.FIRST_NODE::readNested);
-    Function<Field, Optional<Template>> command =
-        nested ->
-            own.flatMap(fields ->
-                fields.optional(nested.key(), yaml -> templates.parse(yaml, Field.START)));
-    return new Start(
-        command.apply(Field.FIRST_NODE_INIT).or(() -> init),
-        command.apply(Field.FIRST_NODE_ARGUMENTS));
-  }
-
-  private static Leader leader(YamlFields fields, TemplateParser templates) {
-    List<Field> sources =
-        Stream.of(Field.LEADER_URL, Field.LEADER_RUN, Field.LEADER_LOG)
-            .filter(field -> fields.fields().containsKey(field.key()))
-            .toList();
-    if (sources.size() != 1) {
-      throw fields.mapping().error("expected one of 'url', 'run' and 'log'");
-    }
-    Yaml value = fields.required(sources.getFirst().key());
-    Source source =
-        switch (sources.getFirst()) {
-          case LEADER_URL -> url(value);
-          case LEADER_RUN -> new Source.Command(templates.parse(value, Field.START));
-          default -> new Source.Log(regex(fields.required(Field.LEADER_UNTIL.key()), templates));
-        };
-    return new Leader(
-        source,
-        regex(
-            source instanceof Source.Log ? value : fields.required(Field.LEADER_IS.key()),
-            templates),
-        fields.optional(
-            Field.LEADER_TERM.key(), yaml -> capturing(yaml, "the term, as in 'term (\\d+)'")),
-        fields.optional(
-            Field.LEADER_GROUP.key(),
-            yaml -> {
-              if (!(source instanceof Source.Log)) {
-                throw yaml.error("'group' requires 'log'; otherwise set 'group-status'");
-              }
-              return capturing(yaml, "the name, as in 'shard (\\w+)'");
-            }));
-  }
-
-  private static Pattern capturing(Yaml yaml, String subject) {
-    Pattern pattern = YamlFields.parse(yaml, Pattern::compile);
-    if (pattern.matcher("").groupCount() == 0) {
-      throw yaml.error("expected a group around " + subject);
-    }
-    return pattern;
-  }
-
-  private static Source url(Yaml yaml) {
-    Matcher url = Pattern.compile("(\\{admin})?(/\\S*)").matcher(YamlFields.text(yaml));
-    if (!url.matches()) {
-      throw yaml.error("expected a path on the client port, such as /status, or '{admin}/status'");
-    }
-    return new Source.Url(
-        url.group(1) == null ? Program.CLIENT_PORT : Program.ADMIN_PORT, url.group(2));
-  }
-
-  /// Checks a regular expression that may have the placeholders of `start`.
-  private static String regex(Yaml yaml, TemplateParser templates) {
-    Template template = templates.parse(new Yaml.Sequence(yaml.line(), List.of(yaml)), Field.START);
-    Pattern _ = YamlFields.parse(yaml, _ -> Pattern.compile(template.text(Map.of())));
-    return YamlFields.text(yaml);
+  boolean clientsUsePeerPort() {
+    return clientPort == ClientPort.PEER;
   }
 
   /// Returns a script that runs `init` unless the data directory has data, and then becomes the
@@ -216,19 +230,14 @@ record ServerFields(
 
   /// Returns the programs that run before the server.
   Stream<Template> commands() {
-    return Stream.of(firstNode, otherNodes).flatMap(start -> start.init.stream());
+    return Stream.of(firstNode, otherNodes).flatMap(own -> own.init().or(() -> init).stream());
   }
 
   /// Returns all templates that are filled in for a node.
   Stream<Template> nodeTemplates() {
-    return Stream.of(
-            commands(),
-            Stream.of(firstNode, otherNodes).flatMap(start -> start.arguments.stream()),
-            leader.stream()
-                .flatMap(each ->
-                    each.source instanceof Source.Command(Template words)
-                        ? Stream.of(words)
-                        : Stream.empty()))
-        .flatMap(templates -> templates);
+    return Stream.concat(
+        commands(),
+        Stream.of(start, firstNode.arguments(), otherNodes.arguments(), leader.flatMap(Leader::run))
+            .flatMap(Optional::stream));
   }
 }

@@ -22,7 +22,7 @@ public record Setting(
     String defaultValue,
     boolean isRequired,
     String description) {
-  static final Set<String> KEYS = Set.of("default", "type", "values", "description");
+  public static final Set<String> KEYS = Set.of("default", "type", "values", "description");
 
   /// The form of a value.
   public enum Type {
@@ -77,7 +77,7 @@ public record Setting(
         new Setting(
             name,
             fields
-                .optional("type", type -> SystemFile.constant(Type.class, type))
+                .optional("type", type -> YamlFields.constant(Type.class, type))
                 .orElse(Type.of(defaultValue)),
             fields.items("values", YamlFields::text),
             defaultValue,

@@ -116,7 +116,7 @@ record SimulatedServerSystem(
 
   @Override
   public Duration electionTimeout() {
-    return system.timeout().with(chosen.options());
+    return system.file().electionTimeout().with(chosen.options());
   }
 
   @Override
@@ -126,7 +126,7 @@ record SimulatedServerSystem(
 
   @Override
   public Optional<String> version() throws IOException {
-    return system.recipe().driver() == NodeRecipe.DriverName.JVM
+    return system.file().driver() == SystemFile.DriverName.JVM
         ? Optional.empty()
         : traits().version;
   }
@@ -165,11 +165,11 @@ record SimulatedServerSystem(
     String temporary = Volume.TEMPORARY_FOLDER.toString();
     Stream<String> needed =
         Stream.concat(
-            system.recipe().preparation().programs().keySet().stream(),
+            system.file().preparation().needs().keySet().stream(),
             Stream.of(
-                    system.recipe().start().stream(),
-                    system.recipe().gateway().stream(),
-                    system.recipe().server().commands())
+                    system.file().server().start().stream(),
+                    system.file().clients().gateway().stream(),
+                    system.file().server().commands())
                 .flatMap(commands -> commands)
                 .map(command -> command.words().getFirst()));
     Set<Path> folders =
@@ -198,7 +198,7 @@ record SimulatedServerSystem(
         traits().installation,
         Durability.valueOf(chosen.options().text(FILE_SYSTEM_SETTING).toUpperCase(Locale.ROOT)),
         environment,
-        system.recipe().simulatedFiles().entrySet().stream()
+        system.file().simulation().simulatedFiles().entrySet().stream()
             .collect(
                 Collectors.toMap(file -> Path.of("/").resolve(file.getKey()), Map.Entry::getValue)),
         traits().gaps);
@@ -209,14 +209,14 @@ record SimulatedServerSystem(
     if (known.isPresent()) {
       return known.get();
     }
-    return system.recipe().simulatesJava() ? javaTraits() : binaryTraits();
+    return system.file().simulatesJava() ? javaTraits() : binaryTraits();
   }
 
   private Traits binaryTraits() throws IOException {
     Path _ = Stub.folder(system.name());
     List<Path> programs = launcher.programs();
     return shared.traits.get(
-        List.of(system.recipe().file(), build(), programs),
+        List.of(system.file().path(), build(), programs),
         () -> probe(Optional.empty(), Optional.of(describe(programs))));
   }
 
@@ -227,7 +227,7 @@ record SimulatedServerSystem(
         program.launch(new Placement(first, List.of(first), program, Release.OLDER)).command();
     try {
       JavaCommand command = parse(words);
-      List<Object> key = List.of(system.recipe().file(), command.options(), command.classPath());
+      List<Object> key = List.of(system.file().path(), command.options(), command.classPath());
       ChildPool jvms = shared.jvms.get(key, () -> startPool(command));
       return shared.traits.get(
           List.of(key, probedSettings()), () -> probe(Optional.of(jvms), Optional.empty()));
@@ -282,7 +282,8 @@ record SimulatedServerSystem(
     mounts.put(Path.of("/labrys-build"), build());
     mounts.put(Path.of("/labrys-cache"), UserCache.folder());
     Installation installation =
-        new Installation(() -> Stub.folder(system.name()), mounts, system.recipe().refusedCalls());
+        new Installation(
+            () -> Stub.folder(system.name()), mounts, system.file().simulation().refusedCalls());
     Set<Feature> features = EnumSet.of(Feature.PROCESS, Feature.UNORDERED);
     Traits found =
         new Traits(installation, jvms, EnumSet.copyOf(features), new HashSet<>(), version);

@@ -1,5 +1,7 @@
 package dev.labrys.harness.systemfile;
 
+import static dev.labrys.cluster.config.InvalidFieldException.require;
+
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.ClientFactory;
@@ -8,17 +10,19 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemSettings;
+import dev.labrys.cluster.config.Default;
+import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.sql.SqlClient;
 import dev.labrys.cluster.sql.SqlMapping;
+import dev.labrys.harness.systemfile.Placeholder.Scope;
 import java.sql.Driver;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,36 +35,57 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// The field `sql` of a system file. [Field] describes its parts.
-record SqlFields(Template driver, Template url, YamlFields fields) implements JavaClient {
+/// The field `sql` of a system file.
+record SqlFields(
+    @Doc("Its driver, as `GROUP:ARTIFACT:VERSION` or a jar.") @Placeholders(Scope.PATHS)
+        Template driver,
+    @Doc("The URL, with settings and the address `{node}`.") @Placeholders(Scope.URL) Template url,
+    @Doc("The user, unless a cluster file names one.") Optional<String> user,
+    @Doc("The environment variable that has its password.") Optional<String> passwordEnv,
+    @Doc(
+            "What connections ask for: `read-uncommitted`, `read-committed`, `repeatable-read`,"
+                + " `serializable`, or a setting.")
+        @Default("serializable")
+        @Placeholders(Scope.SETTINGS)
+        Template isolation,
+    @Doc("Creates the table unless it exists. All statements may use settings.")
+        @Default("CREATE TABLE IF NOT EXISTS labrys (k VARCHAR(200) PRIMARY KEY, v VARCHAR(8000))")
+        List<String> schema,
+    @Doc("Reads a key's text.") @Default("SELECT v FROM labrys WHERE k = :key") String select,
+    @Doc("Replaces it.") @Default("UPDATE labrys SET v = :value WHERE k = :key") String update,
+    @Doc("Extends it.") @Default("UPDATE labrys SET v = CONCAT(v, :value) WHERE k = :key")
+        String append,
+    @Doc("Follows an `update` or `append` that has changed no row.")
+        @Default("INSERT INTO labrys (k, v) VALUES (:key, :value)")
+        String insert,
+    @Doc(
+            "The SQL states with which COMMIT has certainly failed. Any other error in it is"
+                + " unknown.")
+        @Default("40001")
+        List<String> failedCommits)
+    implements JavaClient {
   private static final Pattern PASSWORD = Pattern.compile("(?i)(password|pwd)=|//[^/@]*:[^/@]*@");
 
-  static SqlFields parse(Yaml yaml, TemplateParser templates) {
-    YamlFields fields = Field.SQL.readNested(yaml);
-    Yaml url = fields.required(Field.SQL_URL.key());
-    if (PASSWORD.matcher(YamlFields.text(url)).find()) {
-      throw url.error("runs would save this password; name its variable in 'password-env'");
-    }
-    if (!YamlFields.text(url).contains("{node")) {
-      throw url.error(
-          "the URL must have {node}, or {node-host} and {node-port}, so that clients reach their"
-              + " nodes");
-    }
-    Yaml driver = fields.required(Field.SQL_DRIVER.key());
-    if (!YamlFields.text(driver).matches(".*(\\.jar|:.*:.*|\\})")) {
-      throw driver.error(
-          "expected the driver's GROUP:ARTIFACT:VERSION or the path of its jar, not its class");
-    }
-    Set<String> known = new HashSet<>(templates.settings());
-    Placeholder.NODE.names().forEach(known::add);
-    Template _ = Template.parse(fields.required(Field.SQL_ISOLATION.key()), templates.settings());
-    return new SqlFields(
-        templates.parse(driver, Field.CLIENT_CLASSPATH), Template.parse(url, known), fields);
+  SqlFields {
+    String address = String.join(" ", url.words());
+    require(
+        !PASSWORD.matcher(address).find(),
+        "url",
+        "runs would save this password; name its variable in 'password-env'");
+    require(
+        address.contains("{node"),
+        "url",
+        "the URL must have {node}, or {node-host} and {node-port}, so that clients reach their"
+            + " nodes");
+    require(
+        driver.words().getLast().matches(".*(\\.jar|:.*:.*|\\})"),
+        "driver",
+        "expected the driver's GROUP:ARTIFACT:VERSION or the path of its jar, not its class");
   }
 
   /// Returns the step that [tries the statements][SqlClient#tryStatements] before a run.
   static Runbook.Step trial(
-      NodeRecipe file, Supplier<ClientFactory> clients, SystemSettings system, Duration timeout) {
+      SystemFile file, Supplier<ClientFactory> clients, SystemSettings system, Duration timeout) {
     Runbook.Task task =
         node -> {
           SequencedMap<NodeId, Address> own =
@@ -95,13 +120,12 @@ record SqlFields(Template driver, Template url, YamlFields fields) implements Ja
   public ClientFactory factory(ClassLoader loader, Map<String, List<String>> values) {
     Driver found = driverFor(url(values, new Address("127.0.0.1", 1)), loader);
     SqlMapping mapping = mapping(values);
-    Optional<String> user = fields.optional(Field.SQL_USER.key(), YamlFields::text);
+
     Credentials own =
         new Credentials(
             Optional.empty(),
-            fields
-                .optional(Field.SQL_PASSWORD_ENV.key(), YamlFields::text)
-                .map(variable -> Credentials.Login.fromEnvironment(user.orElse(""), variable)));
+            passwordEnv.map(
+                variable -> Credentials.Login.fromEnvironment(user.orElse(""), variable)));
     AtomicBoolean hasSchema = new AtomicBoolean();
     return (nodes, routing, system) -> {
       Credentials credentials =
@@ -147,27 +171,13 @@ record SqlFields(Template driver, Template url, YamlFields fields) implements Ja
   }
 
   private SqlMapping mapping(Map<String, List<String>> values) {
-    Yaml isolation = fields.required(Field.SQL_ISOLATION.key());
     return new SqlMapping(
-        SystemFile.constant(
-            SqlMapping.Isolation.class,
-            new Yaml.Scalar(
-                isolation.line(), Template.fillText(YamlFields.text(isolation), values))),
-        texts(Field.SQL_SCHEMA).stream().map(sql -> Template.fillText(sql, values)).toList(),
-        statement(Field.SQL_SELECT, values),
-        statement(Field.SQL_INSERT, values),
-        statement(Field.SQL_UPDATE, values),
-        statement(Field.SQL_APPEND, values),
-        Set.copyOf(texts(Field.SQL_FAILED_COMMITS)));
-  }
-
-  private String statement(Field field, Map<String, List<String>> values) {
-    return Template.fillText(YamlFields.text(fields.required(field.key())), values);
-  }
-
-  private List<String> texts(Field field) {
-    return fields.required(field.key()) instanceof Yaml.Scalar(int _, String text)
-        ? List.of(text)
-        : fields.items(field.key(), YamlFields::text);
+        YamlFields.constant(SqlMapping.Isolation.class, new Yaml.Scalar(0, isolation.text(values))),
+        schema.stream().map(sql -> Template.fillText(sql, values)).toList(),
+        Template.fillText(select, values),
+        Template.fillText(insert, values),
+        Template.fillText(update, values),
+        Template.fillText(append, values),
+        Set.copyOf(failedCommits));
   }
 }

@@ -33,7 +33,7 @@ final class StatusRequests {
 
   private static final NodeStatus FOLLOWER = new NodeStatus(false, NodeStatus.NO_TERM, -1);
 
-  private final NodeRecipe file;
+  private final SystemFile file;
   private final SystemSettings system;
   private final Endpoints endpoints;
   private final Supplier<Optional<ClientFactory>> clients;
@@ -52,7 +52,7 @@ final class StatusRequests {
 
   /// @param clients supplies the Java client, if that and not a gateway asks the nodes
   StatusRequests(
-      NodeRecipe file,
+      SystemFile file,
       SystemSettings system,
       Endpoints endpoints,
       Supplier<Optional<ClientFactory>> clients,

@@ -72,7 +72,7 @@ public final class Systems {
 
   private static SystemUnderTest read(Path file) {
     try {
-      return SystemFile.parse(file, Files.readString(file), Optional.empty());
+      return SystemFileParser.parse(file, Files.readString(file), Optional.empty());
     } catch (IOException e) {
       throw new InvalidInputException("can't read %s: %s".formatted(file, e), e);
     }

@@ -63,30 +63,30 @@ public final class Workspace implements AutoCloseable {
 
   /// Returns the program of a real cluster. Does not build or start it.
   public Program program(SystemUnderTest system, SystemSettings chosen) {
-    NodeRecipe recipe = system.recipe();
+    SystemFile file = system.file();
     SystemSettings settings = chosen.with(resolve(system, chosen.options()));
-    Optional<ProgramFactory> factory = recipe.factory();
+    Optional<ProgramFactory> factory = file.factory();
     if (factory.isPresent()) {
       if (chosen.extensions().client().isPresent()) {
         throw new InvalidInputException(system.name() + " works only with its own client");
       }
       return factory.get().program(settings);
     }
-    if (recipe.start().isEmpty() && recipe.compose().isEmpty()) {
+    if (file.server().start().isEmpty() && file.server().compose().isEmpty()) {
       throw new InvalidInputException(
           "%s has no 'start' command, so it can only be simulated".formatted(system.name()));
     }
-    String image = settings.deployment() == Deployment.CONTAINERS ? imageName(recipe, chosen) : "";
-    Launcher launcher = new Launcher(recipe, builds, settings.options(), image);
+    String image = settings.deployment() == Deployment.CONTAINERS ? imageName(file, chosen) : "";
+    Launcher launcher = new Launcher(file, builds, settings.options(), image);
     if (settings.deployment() != Deployment.RUNNING) {
       if (image.isEmpty()) {
-        recipe.preparation().requirePrograms(system.name());
+        file.preparation().requirePrograms(system.name());
       }
       launcher.check();
     }
     if (!image.isEmpty()
         && !image.contains("{version}")
-        && recipe.operator().program().isPresent()
+        && file.operator().program().isPresent()
         && chosen.options().has(Releases.VERSION)) {
       throw new InvalidInputException(
           "the image %s determines the version: omit the setting 'version'".formatted(image));
@@ -101,9 +101,9 @@ public final class Workspace implements AutoCloseable {
       SystemUnderTest system, SystemSettings chosen, NodeId node, Optional<Release> release) {
     Settings settings = resolve(system, chosen.options());
     Releases releases = new Releases(settings);
-    String image = imageName(system.recipe().of(node), chosen);
+    String image = imageName(system.file().of(node), chosen);
     return system
-        .recipe()
+        .file()
         .factory()
         .map(factory -> factory.image(chosen.with(settings)))
         .orElseGet(() ->
@@ -112,22 +112,22 @@ public final class Workspace implements AutoCloseable {
                 : ImageRecipe.of(releases.image(release.orElseGet(releases::initial), image)));
   }
 
-  private static String imageName(NodeRecipe recipe, SystemSettings chosen) {
+  private static String imageName(SystemFile file, SystemSettings chosen) {
     return chosen.image().isEmpty()
-        ? ImageRecipe.resolve(recipe.image(), recipe.file().resolveSibling(""))
+        ? ImageRecipe.resolve(file.server().image(), file.path().resolveSibling(""))
         : chosen.image();
   }
 
   /// Returns the nodes of a system that can be simulated. Does not build or start them.
   public SimulatedSystem simulated(SystemUnderTest system, SystemSettings chosen) {
-    NodeRecipe recipe = system.recipe();
+    SystemFile file = system.file();
     Settings settings = resolve(system, chosen.options());
-    recipe.preparation().requirePrograms(system.name());
-    if (recipe.factory().orElse(null) instanceof InProcessFactory factory) {
+    file.preparation().requirePrograms(system.name());
+    if (file.factory().orElse(null) instanceof InProcessFactory factory) {
       return factory.simulated(settings);
     }
-    Launcher launcher = new Launcher(recipe, builds, settings, "");
-    if (recipe.simulatesServers()) {
+    Launcher launcher = new Launcher(file, builds, settings, "");
+    if (file.simulatesServers()) {
       if (system.fallsBackToStub()) {
         builds.warn(
             "%s runs as a simulated binary, which is slower and does not repeat the runs of the patched JDK: %s"
@@ -137,21 +137,22 @@ public final class Workspace implements AutoCloseable {
       return new SimulatedServerSystem(
           system, launcher, chosen.with(settings), servers, Optional.empty());
     }
-    return new DescribedSimulation(recipe, settings, system.settings().perNode(), builds, adapters);
+    return new DescribedSimulation(file, settings, system.settings().perNode(), builds, adapters);
   }
 
   /// Returns the version of the system's library, or else the coordinates on the nodes' class path.
   public Optional<String> version(SystemUnderTest system, Settings chosen) {
-    NodeRecipe recipe = system.recipe();
+    SystemFile file = system.file();
     Map<String, List<String>> values = Template.values(system.resolve(chosen));
     String patches = chosen.has(Fixes.SETTING) ? " with fixes=" + chosen.text(Fixes.SETTING) : "";
-    if (recipe.library().isPresent()) {
-      return Optional.of(recipe.library().get().describe(values, builds::revision) + patches);
+    if (file.preparation().library().isPresent()) {
+      return Optional.of(
+          file.preparation().library().get().describe(values, builds::revision) + patches);
     }
-    return Stream.concat(recipe.start().stream(), recipe.simulate().stream())
-        .filter(command -> command.has("classpath") && !recipe.preparation().libraries().isEmpty())
+    return Stream.concat(file.server().start().stream(), file.simulation().simulate().stream())
+        .filter(command -> command.has("classpath") && !file.libraries().isEmpty())
         .findAny()
-        .map(_ -> String.join(", ", recipe.preparation().coordinates(values)) + patches);
+        .map(_ -> String.join(", ", file.coordinates(values)) + patches);
   }
 
   /// Builds the tests in a tree of the MIT labs, and returns the command that runs them.
@@ -162,9 +163,12 @@ public final class Workspace implements AutoCloseable {
             .orElseThrow(() ->
                 new InvalidInputException(system.reference() + " is not a tree of the MIT labs"))
             .tests();
-    NodeRecipe recipe = tests.recipe();
-    recipe.preparation().requirePrograms(tests.name());
-    return recipe.simulate().orElseThrow().fill(builds.get(recipe, tests.settings().defaults()));
+    SystemFile file = tests.file();
+    file.preparation().requirePrograms(tests.name());
+    return file.simulation()
+        .simulate()
+        .orElseThrow()
+        .fill(builds.get(file, tests.settings().defaults()));
   }
 
   /// Returns a copy of the folder `sdk` of a checkout.
@@ -175,7 +179,7 @@ public final class Workspace implements AutoCloseable {
   /// Copies the SDK that a system needs into its project, as each build does. Returns the directory
   /// of the copy, or empty if it needs none.
   public static Optional<Path> vendorSdk(SystemUnderTest system) throws IOException {
-    return Builds.vendorSdk(system.recipe());
+    return Builds.vendorSdk(system.file());
   }
 
   private static Settings resolve(SystemUnderTest system, Settings chosen) {

@@ -170,7 +170,7 @@ final class GatewayTest {
         credentials: [tls, password]
         """;
     SystemUnderTest system =
-        SystemFile.parse(folder.resolve("mystore.yaml"), gateway, Optional.empty());
+        SystemFileParser.parse(folder.resolve("mystore.yaml"), gateway, Optional.empty());
     Program program =
         workspace.program(
             system, SystemSettings.of(Deployment.RUNNING).forClients("", credentials));

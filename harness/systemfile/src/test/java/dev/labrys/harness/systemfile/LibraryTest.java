@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class LibraryTest {
   private static Library of(String system) {
-    return Systems.named(system).recipe().library().orElseThrow();
+    return Systems.named(system).file().preparation().library().orElseThrow();
   }
 
   private static Map<String, List<String>> selecting(Object library) {
@@ -50,8 +50,9 @@ final class LibraryTest {
   })
   void blamesTheInnermostFunction(String system, String inner, String outer, boolean isAdapter) {
     Output.Crash crash = new Output.Crash("panic\tat %s(a:1)\tat %s(b:2)".formatted(inner, outer));
-    NodeRecipe file = Systems.named(system).recipe();
-    assertThat(file.adapterFunctions().orElseThrow().raised(crash)).isEqualTo(isAdapter);
+    SystemFile file = Systems.named(system).file();
+    assertThat(file.simulation().adapterFunctions().orElseThrow().raised(crash))
+        .isEqualTo(isAdapter);
   }
 
   @Test

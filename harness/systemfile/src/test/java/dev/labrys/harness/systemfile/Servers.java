@@ -98,7 +98,7 @@ record Servers(Program etcd, Cluster cluster) {
   void changeMembers(List<NodeId> members) {
     found(() -> {
       try {
-        return cluster.as(Cluster.Membership.class).members(new TreeSet<>(members), new TreeSet<>())
+        return cluster.members(new TreeSet<>(members), new TreeSet<>())
             ? Optional.of(members)
             : Optional.empty();
       } catch (IOException _) {

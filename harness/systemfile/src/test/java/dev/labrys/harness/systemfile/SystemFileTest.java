@@ -139,17 +139,19 @@ final class SystemFileTest {
   void initRunsUntilItHasSucceededOnce() throws IOException {
     Path data = Files.createDirectory(folder.resolve("my data"));
     Path allowed = folder.resolve("allowed");
-    Template init =
-        new Template(
-            List.of(
-                "sh",
-                "-c",
-                "echo 'made' >>\"$0/file\" && test -e \"$1\"",
-                data.toString(),
-                allowed.toString()));
+    String text =
+        """
+        name: a
+        election-timeout: 1s
+        init: [sh, -c, 'echo made >>"$0/file" && test -e "$1"', '%s', '%s']
+        start: [cat, '%1$s/file']
+        """
+            .formatted(data, allowed);
     List<String> command =
-        new ServerFields.Start(Optional.of(init), Optional.empty())
-            .command(List.of("cat", data + "/file"), Template::words, data.toString());
+        SystemFileParser.parse(folder.resolve("a.yaml"), text, Optional.empty())
+            .file()
+            .server()
+            .command(true, Template::words, data.toString());
 
     assertThatThrownBy(() -> new ExternalCommand(command).output())
         .hasMessageEndingWith("'init' has failed with code 1");
@@ -167,7 +169,7 @@ final class SystemFileTest {
           """
           ports: [gossip]; requires 'addresses: common'
           ports: [client]; port name 'client' is invalid or reserved
-          client-port: 80; expected 'own' or 'peer'
+          client-port: 80; expected one of [own, peer]
           leader: {url: /status}; the field 'is' is missing
           leader: {log: leads}; the field 'until' is missing
           leader: {is: leads}; expected one of 'url', 'run' and 'log'

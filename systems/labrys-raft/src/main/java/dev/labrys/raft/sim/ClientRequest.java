@@ -3,8 +3,8 @@ package dev.labrys.raft.sim;
 import dev.labrys.cluster.keyvalue.store.Command;
 import dev.labrys.cluster.keyvalue.store.Datum;
 import dev.labrys.cluster.keyvalue.store.Query;
-import dev.labrys.cluster.keyvalue.store.Step;
 import dev.labrys.cluster.keyvalue.store.StepResult;
+import dev.labrys.cluster.keyvalue.store.StoreOperation;
 import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.store.SessionCommand;
@@ -30,7 +30,7 @@ public record ClientRequest(boolean isRead, Bytes bytes, boolean isText) {
       return new ClientRequest(data[0] == READ, Bytes.wrap(data, 1, data.length), false);
     }
     String[] words = new String(data, StandardCharsets.US_ASCII).split(" ", -1);
-    Step step =
+    StoreOperation step =
         switch (words[0]) {
           case "get" -> new Query.Get(words[1]);
           case "put" -> new Command.Put(words[1], Datum.of(words[2]));

@@ -53,7 +53,7 @@ public record RaftProgram(
     String keyPrefix,
     boolean writesEvents,
     Runbook runbook)
-    implements Program, Program.Admin, Program.DataFiles, Program.LateTimers {
+    implements Program, Program.LateTimers {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -77,6 +77,9 @@ public final class HttpMapping {
   /// @param settings the names of the system's settings, which are placeholders
   public static HttpMapping parse(Yaml yaml, Collection<String> settings) {
     YamlFields all = YamlFields.of(yaml);
+    if (all.fields().isEmpty()) {
+      return NONE;
+    }
     Map<String, HttpText> headers = headers(all, settings);
     List<Rule> shared = rules(all, List.of());
     Map<String, Call> calls = new LinkedHashMap<>();

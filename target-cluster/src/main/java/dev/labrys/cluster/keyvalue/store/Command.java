@@ -7,7 +7,7 @@ import java.util.List;
 /// The store holds named registers, lists, counters, sets, queues and locks. Each kind has its own
 /// namespace. Objects exist implicitly: counters start at zero, locks start free, and all others
 /// start empty.
-public sealed interface Command extends Step {
+public sealed interface Command extends StoreOperation {
 
   /// Sets a register to `value`. Returns [StepResult.Done].
   record Put(String register, Datum value) implements Command {}
@@ -48,10 +48,10 @@ public sealed interface Command extends Step {
   /// [StepResult.Batch].
   ///
   /// @param steps the steps, none of which is itself compound
-  record All(List<Step> steps) implements Command {
+  record All(List<StoreOperation> steps) implements Command {
     public All {
       steps = List.copyOf(steps);
-      for (Step step : steps) {
+      for (StoreOperation step : steps) {
         if (step instanceof All || step instanceof Query.All) {
           throw new IllegalArgumentException("compound steps cannot be nested: " + step);
         }

@@ -3,7 +3,7 @@ package dev.labrys.cluster.keyvalue.store;
 import java.util.List;
 
 /// A read-only operation on the store.
-public sealed interface Query extends Step {
+public sealed interface Query extends StoreOperation {
 
   /// Reads a register.
   record Get(String register) implements Query {}

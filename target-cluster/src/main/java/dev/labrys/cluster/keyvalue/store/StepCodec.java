@@ -32,13 +32,13 @@ final class StepCodec {
 
   private StepCodec() {}
 
-  static Bytes encode(Step step) {
+  static Bytes encode(StoreOperation step) {
     WireWriter writer = new WireWriter(32).octet(VERSION);
     write(step, writer);
     return writer.toBytes();
   }
 
-  private static void write(Step step, WireWriter writer) {
+  private static void write(StoreOperation step, WireWriter writer) {
     switch (step) {
       case Command command -> write(command, writer);
       case Query query -> write(query, writer);
@@ -64,7 +64,7 @@ final class StepCodec {
           writer.octet(ACQUIRE).text(lock).text(owner);
       case Command.Release(String lock, String owner) ->
           writer.octet(RELEASE).text(lock).text(owner);
-      case Command.All(List<Step> steps) -> {
+      case Command.All(List<StoreOperation> steps) -> {
         writer.octet(ALL_STEPS).number(steps.size());
         steps.forEach(step -> write(step, writer));
       }
@@ -90,17 +90,17 @@ final class StepCodec {
     datum.write(writer);
   }
 
-  static Step decode(Bytes bytes) throws WireFormatException {
+  static StoreOperation decode(Bytes bytes) throws WireFormatException {
     WireReader reader = new WireReader(bytes);
     if (reader.octet() != VERSION) {
       throw reader.malformedAt(0, "expected step format version " + VERSION);
     }
-    Step step = read(reader);
+    StoreOperation step = read(reader);
     reader.end();
     return step;
   }
 
-  private static Step read(WireReader reader) throws WireFormatException {
+  private static StoreOperation read(WireReader reader) throws WireFormatException {
     int position = reader.position();
     int kind = reader.octet();
     return switch (kind) {
@@ -110,7 +110,7 @@ final class StepCodec {
     };
   }
 
-  private static Step readPart(WireReader reader) throws WireFormatException {
+  private static StoreOperation readPart(WireReader reader) throws WireFormatException {
     int position = reader.position();
     return read(reader.octet(), position, reader);
   }
@@ -124,7 +124,8 @@ final class StepCodec {
   }
 
   /// Reads a step that is not compound.
-  private static Step read(int kind, int position, WireReader reader) throws WireFormatException {
+  private static StoreOperation read(int kind, int position, WireReader reader)
+      throws WireFormatException {
     return switch (kind) {
       case PUT -> new Command.Put(reader.text(), Datum.read(reader));
       case APPEND -> new Command.Append(reader.text(), new Datum.Text(reader.bytes()));

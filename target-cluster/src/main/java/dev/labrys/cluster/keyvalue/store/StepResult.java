@@ -4,7 +4,7 @@ import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import java.util.List;
 
-/// The result of a [Step].
+/// The result of a [StoreOperation].
 public sealed interface StepResult {
 
   /// The step succeeded and has no result.

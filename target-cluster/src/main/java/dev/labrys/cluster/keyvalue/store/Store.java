@@ -12,8 +12,8 @@ import java.util.function.Function;
 
 /// The state machine for workloads: named registers, lists, counters, sets, queues and locks.
 ///
-/// It takes steps encoded by [Step#toBytes] and returns results for [StepResult#of]. A [Query] may
-/// also be sent as a command, which orders it among the commands.
+/// It takes steps encoded by [StoreOperation#toBytes] and returns results for [StepResult#of]. A
+/// [Query] may also be sent as a command, which orders it among the commands.
 public final class Store implements StateMachine {
   private static final int VERSION = 1;
 
@@ -39,16 +39,16 @@ public final class Store implements StateMachine {
                 : new StepResult.Refused(StepResult.Reason.NOT_A_QUERY));
   }
 
-  private static Bytes respond(Bytes step, Function<Step, StepResult> action) {
+  private static Bytes respond(Bytes step, Function<StoreOperation, StepResult> action) {
     try {
-      return action.apply(Step.of(step)).toBytes();
+      return action.apply(StoreOperation.of(step)).toBytes();
     } catch (WireFormatException e) {
       return new StepResult.Refused(StepResult.Reason.MALFORMED).toBytes();
     }
   }
 
   /// Executes a step directly.
-  public StepResult perform(Step step) {
+  public StepResult perform(StoreOperation step) {
     return switch (step) {
       case Command command -> execute(command);
       case Query query -> evaluate(query);
@@ -69,7 +69,7 @@ public final class Store implements StateMachine {
       case Command.Dequeue(String queue) -> dequeue(queue);
       case Command.Acquire(String lock, String owner) -> locks.acquire(lock, owner);
       case Command.Release(String lock, String owner) -> locks.release(lock, owner);
-      case Command.All(List<Step> steps) ->
+      case Command.All(List<StoreOperation> steps) ->
           new StepResult.Batch(steps.stream().map(this::perform).toList());
     };
   }

@@ -51,9 +51,9 @@ final class CodecTest {
 
   @ParameterizedTest
   @MethodSource("everyStep")
-  void stepFormatIsStable(Step step, String hex) throws WireFormatException {
+  void stepFormatIsStable(StoreOperation step, String hex) throws WireFormatException {
     assertThat(step.toBytes()).isEqualTo(bytes(hex));
-    assertThat(Step.of(bytes(hex))).isEqualTo(step);
+    assertThat(StoreOperation.of(bytes(hex))).isEqualTo(step);
   }
 
   private static Stream<Arguments> everyAnswer() {
@@ -83,10 +83,10 @@ final class CodecTest {
     StepSamples samples = new StepSamples(new Seed(1).stream("steps"));
 
     for (int run = 0; run < RUNS; run++) {
-      Step step = samples.step();
+      StoreOperation step = samples.step();
       StepResult answer = samples.answer();
 
-      assertThat(Step.of(step.toBytes())).isEqualTo(step);
+      assertThat(StoreOperation.of(step.toBytes())).isEqualTo(step);
       assertThat(StepResult.of(answer.toBytes())).isEqualTo(answer);
     }
   }
@@ -99,7 +99,7 @@ final class CodecTest {
       Bytes step = samples.step().toBytes();
       for (int length = 0; length < step.length(); length++) {
         Bytes cut = step.slice(0, length);
-        assertThatThrownBy(() -> Step.of(cut)).isInstanceOf(WireFormatException.class);
+        assertThatThrownBy(() -> StoreOperation.of(cut)).isInstanceOf(WireFormatException.class);
       }
     }
   }

@@ -18,7 +18,7 @@ final class PlainStore {
 
   private final Map<String, Long> tokens = new HashMap<>();
 
-  StepResult perform(Step step) {
+  StepResult perform(StoreOperation step) {
     return switch (step) {
       case Command.Put(String name, Datum value) -> {
         registers.put(name, value);
@@ -49,7 +49,7 @@ final class PlainStore {
       case Command.Acquire request -> acquire(request);
       case Command.Release(String name, String owner) ->
           new StepResult.Bool(in(holders, name).remove(owner));
-      case Command.All(List<Step> steps) ->
+      case Command.All(List<StoreOperation> steps) ->
           new StepResult.Batch(steps.stream().map(this::perform).toList());
       case Query query -> tell(query);
     };

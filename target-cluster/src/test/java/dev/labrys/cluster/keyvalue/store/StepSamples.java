@@ -15,7 +15,7 @@ final class StepSamples {
     this.random = random;
   }
 
-  Step step() {
+  StoreOperation step() {
     return switch (random.nextInt(12)) {
       case 0 -> new Command.All(several(this::simpleStep));
       case 1 -> new Query.All(several(this::simpleQuery));
@@ -31,7 +31,7 @@ final class StepSamples {
     return several;
   }
 
-  private Step simpleStep() {
+  private StoreOperation simpleStep() {
     return switch (random.nextInt(20)) {
       case 0, 1 -> new Command.Put(name(), datum());
       case 2, 3 -> new Command.Append(name(), text());

@@ -19,7 +19,7 @@ final class StorePropertyTest {
       Store store = new Store();
       PlainStore plain = new PlainStore();
       for (int i = 1; i <= STEPS; i++) {
-        Step step = samples.step();
+        StoreOperation step = samples.step();
 
         StepResult answer = StepResult.of(store.apply(i, step.toBytes()));
 
@@ -54,7 +54,7 @@ final class StorePropertyTest {
     StepSamples samples = new StepSamples(new Seed(1).stream("queries"));
     Store store = new Store();
     for (int i = 1; i <= 5_000; i++) {
-      Step step = samples.step();
+      StoreOperation step = samples.step();
       if (step instanceof Query) {
         Bytes before = store.snapshot();
         Bytes answer = store.query(step.toBytes());

@@ -100,6 +100,6 @@ record FailedWrites(List<Operation> operations, Map<Value, Operation> writes) {
   private static Stream<Value> steps(Value transaction, boolean areReads) {
     return OperationEffects.steps(transaction)
         .filter(step -> step.isRead() == areReads)
-        .map(OperationEffects.Step::value);
+        .map(OperationEffects.MicroOperation::value);
   }
 }

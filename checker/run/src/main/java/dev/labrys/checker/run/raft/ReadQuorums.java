@@ -28,7 +28,7 @@ final class ReadQuorums {
   private final Map<Long, Long> arrivals = new HashMap<>();
 
   /// The number of the latest message of each term that has arrived on each link.
-  private final Map<Link, LatestByTerm> heard = new HashMap<>();
+  private final Map<NodePair, LatestByTerm> heard = new HashMap<>();
 
   /// The term of each node at its last change, and when it left each of its previous terms.
   private final Map<NodeView, Long> terms = new HashMap<>();
@@ -37,7 +37,7 @@ final class ReadQuorums {
 
   private long messages;
 
-  private record Link(int from, int to) {}
+  private record NodePair(int from, int to) {}
 
   /// The latest time at which something happened in each term.
   private static final class LatestByTerm {
@@ -83,7 +83,7 @@ final class ReadQuorums {
   }
 
   private LatestByTerm heard(int from, NodeView to) {
-    return heard.computeIfAbsent(new Link(from, to.number()), _ -> new LatestByTerm());
+    return heard.computeIfAbsent(new NodePair(from, to.number()), _ -> new LatestByTerm());
   }
 
   private LatestByTerm departures(NodeView node) {

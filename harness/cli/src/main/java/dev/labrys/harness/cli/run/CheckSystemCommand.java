@@ -1,7 +1,6 @@
 package dev.labrys.harness.cli.run;
 
 import dev.labrys.cluster.Deployment;
-import dev.labrys.cluster.Settings;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
@@ -218,9 +217,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
   private static List<Control> ownWorkloads(ClusterPlan plan) {
     return plan.hasJavaClient()
         ? List.of()
-        : SupportedWorkloads.of(plan).own().stream()
-            .map(workload -> new Control(Settings.NONE, workload, "", List.of()))
-            .toList();
+        : SupportedWorkloads.of(plan).own().stream().map(Control::valid).toList();
   }
 
   private int verify(ClusterPlan plan, List<Control> controls) throws IOException {

@@ -363,7 +363,7 @@ public final class Audit {
       }
       if (timeline.nowNanos() >= nextRequestNanos) {
         try {
-          cluster.as(Cluster.Leadership.class).transfer(node);
+          cluster.transfer(node);
           error = "the transfer was requested";
           nextRequestNanos = timeline.nowNanos() + events.setup().electionNanos();
         } catch (IOException e) {

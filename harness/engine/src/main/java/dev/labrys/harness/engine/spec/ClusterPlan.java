@@ -147,7 +147,7 @@ public record ClusterPlan(
         Deployment.RUNNING,
         running.nodes().size(),
         running.settings().with(options),
-        LinkPlan.AUTOMATIC,
+        new LinkPlan.Automatic(),
         "",
         Optional.of(running));
   }
@@ -187,7 +187,7 @@ public record ClusterPlan(
 
   /// Creates a plan with the default links and no base image.
   public ClusterPlan(String system, Deployment deployment, int nodes, Settings settings) {
-    this(system, deployment, nodes, settings, LinkPlan.AUTOMATIC, "");
+    this(system, deployment, nodes, settings, new LinkPlan.Automatic(), "");
   }
 
   /// Returns a copy that uses kernel links if the links are the default, and proxies can't give the

@@ -70,7 +70,7 @@ public record ClusterSelection(
             .orElse(Settings.NONE),
         fields
             .optional("links", yaml -> YamlFields.parse(yaml, LinkPlan::parse))
-            .orElse(LinkPlan.AUTOMATIC),
+            .orElse(new LinkPlan.Automatic()),
         fields.optional("image", YamlFields::text).orElse(""),
         oneOrMany(fields, "java").map(file -> JavaCode.parse(file, directory)).toList(),
         oneOrMany(fields, "hosts")
@@ -137,7 +137,7 @@ public record ClusterSelection(
     if (isClusterFile(system, directory)) {
       if (deployment.isPresent()
           || nodes.isPresent()
-          || !links.equals(LinkPlan.AUTOMATIC)
+          || !links.equals(new LinkPlan.Automatic())
           || !image.isEmpty()
           || !hosts.isEmpty()) {
         throw new InvalidInputException(

@@ -2,6 +2,9 @@ package dev.labrys.harness.engine.spec;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.Symptom;
+import dev.labrys.cluster.config.Default;
+import dev.labrys.cluster.config.Doc;
+import dev.labrys.cluster.config.RecordBinder;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.harness.systemfile.Setting;
@@ -13,7 +16,6 @@ import java.time.format.DateTimeParseException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,22 +25,18 @@ import java.util.stream.Stream;
 /// must hold; an empty one always does.
 ///
 /// @param finding the [Symptom] of a violation, or its [ID][KnownFindings#id]
-/// @param at a part of the [place][Violation#place] of a crash
-/// @param set the values that settings must have
-/// @param faults the kinds of faults, which must precede the violation, and situations that the run
-///   must have reached
-/// @param issue the issue that tracks it
-/// @param until the last day on which it applies, as YYYY-MM-DD
 public record KnownFinding(
-    String finding,
-    String at,
-    String version,
-    Map<String, String> set,
-    List<String> faults,
-    String issue,
-    String until) {
-  public static final Set<String> FIELDS =
-      Set.of("finding", "at", "version", "set", "faults", "issue", "until");
+    @Doc("The name of the violation, such as `stale-read`, or the ID of the finding.")
+        String finding,
+    @Doc("Text that the place of the crash contains.") @Default(Default.EMPTY) String at,
+    @Doc("The version of the system or library.") @Default(Default.EMPTY) String version,
+    @Doc("Values of settings, whether drawn, chosen or by default.") Map<String, String> set,
+    @Doc("Kinds of faults and situations that preceded the violation, or `single-node`.")
+        List<String> faults,
+    @Doc("Where the bug is tracked.") @Default(Default.EMPTY) String issue,
+    @Doc("The last day on which the entry accepts the finding, as `YYYY-MM-DD`.")
+        @Default(Default.EMPTY)
+        String until) {
 
   public KnownFinding {
     set = Collections.unmodifiableMap(new TreeMap<>(set));
@@ -60,17 +58,17 @@ public record KnownFinding(
   ///
   /// @throws dev.labrys.cluster.config.InvalidInputException with the line number if it is invalid
   public static KnownFinding parse(Yaml yaml) {
-    YamlFields fields =
-        yaml instanceof Yaml.Scalar
-            ? new YamlFields(yaml, Map.of("finding", yaml))
-            : YamlFields.of(yaml, FIELDS);
+    Yaml mapping =
+        yaml instanceof Yaml.Scalar ? new Yaml.Mapping(yaml.line(), Map.of("finding", yaml)) : yaml;
+    KnownFinding entry = new RecordBinder().bind(KnownFinding.class, mapping);
+    YamlFields fields = YamlFields.of(mapping);
     return new KnownFinding(
-        new Symptom(YamlFields.text(fields.required("finding"))).name(),
-        fields.optional("at", YamlFields::text).orElse(""),
-        fields.optional("version", YamlFields::text).orElse(""),
-        fields.map("set", YamlFields::text),
+        new Symptom(entry.finding).name(),
+        entry.at,
+        entry.version,
+        entry.set,
         fields.items("faults", KnownFinding::faultKind),
-        fields.optional("issue", YamlFields::text).orElse(""),
+        entry.issue,
         fields.optional("until", KnownFinding::date).orElse(""));
   }
 

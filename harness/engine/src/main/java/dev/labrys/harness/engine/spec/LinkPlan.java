@@ -11,9 +11,6 @@ import java.util.Optional;
 /// The links between the nodes of a real cluster, and between nodes and clients.
 public sealed interface LinkPlan {
 
-  /// The default links.
-  LinkPlan AUTOMATIC = new Automatic();
-
   /// Returns the text that [#parse] reads.
   String text();
 
@@ -106,7 +103,7 @@ public sealed interface LinkPlan {
   /// @throws InvalidInputException if `text` is none of these
   static LinkPlan parse(String text) {
     return switch (text) {
-      case "auto" -> AUTOMATIC;
+      case "auto" -> new Automatic();
       case "proxies" -> new Embedded();
       case "kernel" -> new Kernel();
       case "toxiproxy" -> new Contained(ToxiproxyContainer.IMAGE);

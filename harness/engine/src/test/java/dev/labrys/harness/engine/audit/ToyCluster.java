@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
 
 /// Three replicas of a map in virtual time, which tests damage. The leader serves all ordinary
 /// reads.
-final class ToyCluster implements Cluster, Cluster.Leadership, Connector, Timeline {
+final class ToyCluster implements Cluster, Connector, Timeline {
 
   private static final long MILLISECOND = 1_000_000;
 

@@ -249,7 +249,7 @@ record Facts(
   Stream<Fact.Logged> complaints(
       Predicate<String> nodes, long fromNanos, RunReport.Level minLevel) {
     Map<String, Fact.Logged> alike = new LinkedHashMap<>();
-    for (RunReport.Node node : report.nodes()) {
+    for (RunReport.NodeReport node : report.nodes()) {
       withExceptions(node.log()).stream()
           .filter(line ->
               nodes.test(node.name())

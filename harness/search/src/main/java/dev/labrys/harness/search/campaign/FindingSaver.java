@@ -34,7 +34,7 @@ public final class FindingSaver {
   private record Original(Reproduction run, Duration time) {}
 
   @FunctionalInterface
-  private interface Step {
+  private interface Work {
     void perform() throws IOException;
   }
 
@@ -228,7 +228,7 @@ public final class FindingSaver {
             last.replay().options()));
   }
 
-  private void attempt(String failure, Step step) {
+  private void attempt(String failure, Work step) {
     try {
       step.perform();
     } catch (IOException | RuntimeException e) {

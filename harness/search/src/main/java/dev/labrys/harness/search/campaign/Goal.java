@@ -22,7 +22,7 @@ public record Goal(Kind kind, List<Symptom> symptoms) {
   }
 
   public static Goal of(Control control) {
-    return control.isValid() ? CORRECT : new Goal(Kind.CANARY, control.symptoms());
+    return control.isValid() ? CORRECT : new Goal(Kind.CANARY, control.expect().symptoms());
   }
 
   public boolean expectsViolation() {

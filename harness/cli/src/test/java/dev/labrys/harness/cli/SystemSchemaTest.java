@@ -1,4 +1,4 @@
-package dev.labrys.harness.systemfile;
+package dev.labrys.harness.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,8 +7,10 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.labrys.checker.run.raft.Waivers;
-import dev.labrys.cluster.Runbook;
+import dev.labrys.cluster.config.RecordField;
 import dev.labrys.cluster.container.ComposeSpec;
+import dev.labrys.harness.systemfile.Roles;
+import dev.labrys.harness.systemfile.Setting;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +30,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.SerializationFeature;
 
-/// Generates the schema of system files from [Field].
+/// Generates the schema of system files from the records that they bind to.
 final class SystemSchemaTest {
   private static final Path FILE = Path.of("../../docs/system.schema.json");
   private static final Map<String, Object> SCALAR =
@@ -50,11 +52,15 @@ final class SystemSchemaTest {
   }
 
   @Test
-  void acceptsTheReadyMadeSystems() {
-    assertThat(ReadyMadeSystems.all())
-        .isNotEmpty()
-        .allSatisfy(
-            system -> assertThat(errors(ReadyMadeSystems.text(system.recipe().file()))).isEmpty());
+  void acceptsTheReadyMadeSystems() throws IOException {
+    try (Stream<Path> folders = Files.list(Path.of("../../systems"))) {
+      assertThat(
+              folders
+                  .map(folder -> folder.resolve(folder.getFileName() + ".yaml"))
+                  .filter(Files::exists))
+          .hasSizeGreaterThan(10)
+          .allSatisfy(file -> assertThat(errors(Files.readString(file))).isEmpty());
+    }
     assertThat(errors("extends: etcd")).isEmpty();
   }
 
@@ -79,7 +85,7 @@ final class SystemSchemaTest {
   }
 
   private static Map<String, Object> schema() {
-    Map<String, Object> schema = new HashMap<>(object(Field.withPrefix("")));
+    Map<String, Object> schema = new HashMap<>(object(SystemFileFields.TOP_LEVEL));
     Map<Object, Object> properties =
         new HashMap<>((Map<?, ?>) Objects.requireNonNull(schema.get("properties")));
     for (TestSetting<?> setting : TestSetting.SHARED) {
@@ -90,20 +96,20 @@ final class SystemSchemaTest {
     schema.put("properties", properties);
     schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
     schema.put("title", "Labrys system file");
-    schema.put("if", Map.of("required", List.of(Field.EXTENDS.key())));
+    schema.put("if", Map.of("required", List.of("extends")));
     schema.put("else", Map.of("required", schema.remove("required")));
     return schema;
   }
 
-  private static Map<String, Object> object(List<Field> fields) {
+  private static Map<String, Object> object(List<RecordField> fields) {
     Map<String, Object> properties = new HashMap<>();
-    for (Field field : fields) {
+    for (RecordField field : fields) {
       Map<String, Object> property = new HashMap<>(type(field));
       property.put("description", field.description().replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1"));
       properties.put(field.key(), property);
     }
     List<String> required =
-        fields.stream().filter(field -> field.type().isRequired()).map(Field::key).toList();
+        fields.stream().filter(RecordField::isRequired).map(RecordField::key).toList();
     return Map.of(
         "type",
         "object",
@@ -115,41 +121,40 @@ final class SystemSchemaTest {
         false);
   }
 
-  private static Map<String, Object> type(Field field) {
-    return switch (field) {
-      case DOWNGRADE -> type(Field.UPGRADE);
-      case UPGRADE_BEFORE, UPGRADE_AFTER -> type(Field.SETUP);
-      case COMMANDS, GROUPS -> map(object(field.nested()));
-      case ROLES -> {
+  private static Map<String, Object> type(RecordField field) {
+    return switch (field.key()) {
+      case "commands", "groups" -> map(object(SystemFileFields.nested(field)));
+      case "roles" -> {
+        Stream<RecordField> own =
+            SystemFileFields.TOP_LEVEL.stream()
+                .filter(each -> Roles.OWN_FIELDS.contains(each.key()));
         Map<String, Object> role =
             new HashMap<>(
-                object(Stream.concat(field.nested().stream(), Roles.OWN_FIELDS.stream()).toList()));
+                object(Stream.concat(SystemFileFields.nested(field).stream(), own).toList()));
         // A file may inherit the number of nodes.
         role.remove("required");
         yield map(role);
       }
-      case OTHER_NODES -> type(Field.FIRST_NODE);
-      case SETTINGS -> map(keys(Setting.KEYS));
-      case COMPOSE -> keys(ComposeSpec.FIELDS);
-      case COMMANDS_EFFECTS -> list(constants(Runbook.Declaration.EFFECTS));
-      case WAIVED_INVARIANTS -> list(constants(Waivers.OPTIONAL));
+      case "settings" -> map(keys(Setting.KEYS));
+      case "compose" -> keys(ComposeSpec.FIELDS);
+      case "waived-invariants" -> list(constants(Waivers.OPTIONAL));
       default -> declaredType(field);
     };
   }
 
-  private static Map<String, Object> declaredType(Field field) {
-    List<String> choices = field.type().choices();
+  private static Map<String, Object> declaredType(RecordField field) {
+    List<String> choices = SystemFileFields.choices(field);
     Map<String, Object> value = choices.isEmpty() ? SCALAR : Map.of("enum", choices);
-    return switch (field.type().form()) {
+    return switch (SystemFileFields.form(field)) {
       case STRING, DURATION -> value;
       case BOOLEAN -> Map.of("type", "boolean");
       case COMMAND, STRING_OR_LIST -> Map.of("anyOf", List.of(value, list(value)));
       case LIST -> list(value);
       case LIST_OF_RULES ->
           list(Map.of("anyOf", List.of(value, Map.of("type", "object", "propertyNames", value))));
-      case LIST_OF_OBJECTS -> list(object(field.nested()));
+      case LIST_OF_OBJECTS -> list(object(SystemFileFields.nested(field)));
       case MAP -> Map.of("type", "object");
-      case OBJECT -> object(field.nested());
+      case OBJECT -> object(SystemFileFields.nested(field));
     };
   }
 

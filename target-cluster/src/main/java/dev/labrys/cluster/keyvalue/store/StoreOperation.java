@@ -4,7 +4,7 @@ import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 
 /// An atomic operation of the store.
-public sealed interface Step permits Command, Query {
+public sealed interface StoreOperation permits Command, Query {
 
   /// Encodes this step for a [Store].
   default Bytes toBytes() {
@@ -14,7 +14,7 @@ public sealed interface Step permits Command, Query {
   /// Decodes a step.
   ///
   /// @throws WireFormatException if `bytes` is malformed
-  static Step of(Bytes bytes) throws WireFormatException {
+  static StoreOperation of(Bytes bytes) throws WireFormatException {
     return StepCodec.decode(bytes);
   }
 }
