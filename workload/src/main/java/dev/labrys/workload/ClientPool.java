@@ -57,7 +57,8 @@ public final class ClientPool implements AutoCloseable {
 
   private Generator generator = Generator.none();
   private RandomGenerator random = () -> 0;
-  private long originNanos;
+  private volatile long originNanos;
+  private volatile long keysSinceNanos;
   private int busy;
 
   /// The slot whose thread is currently fetching its next action.
@@ -239,6 +240,11 @@ public final class ClientPool implements AutoCloseable {
     return run(previous.generator.unpaced().paced(pace), previous.random, previous.originNanos);
   }
 
+  /// Makes the load continue on new keys, so that later writes can't hide the loss of earlier ones.
+  public void retireKeys() {
+    keysSinceNanos = Math.max(0, timeline.nowNanos() - originNanos);
+  }
+
   /// Returns the final reads for all actions executed so far. See [Generator#finalReads].
   public synchronized Generator finalReads() {
     return generator.finalReads();
@@ -346,7 +352,8 @@ public final class ClientPool implements AutoCloseable {
   }
 
   private Context context(int client) {
-    return new Context(Math.max(0, timeline.nowNanos() - originNanos), client, busy);
+    return new Context(
+        Math.max(0, timeline.nowNanos() - originNanos), client, busy, keysSinceNanos);
   }
 
   private void scheduleWakeUp(long timeNanos) {

@@ -64,6 +64,7 @@ final class Rotation implements Generator {
     long newNext = nextKey;
     if (newKeys[slot] < 0
         || newRounds[slot] == plan.actionsPerKey()
+        || newActivatedNanos[slot] < context.keysSinceNanos()
         || context.timeNanos() - newActivatedNanos[slot] >= plan.lifetimeNanos()) {
       newKeys[slot] = newNext;
       newRounds[slot] = 0;

@@ -294,7 +294,8 @@ public sealed interface Entry {
   record AuditEnded() implements Entry {}
 
   /// After the audit, the load was resumed without being recorded, first with healthy links, and
-  /// then with all links between the nodes cut, or those of one node if a majority must remain.
+  /// then with all links between the nodes cut, or those of one node if a majority must remain. If
+  /// no fault was on a link, all nodes were paused instead.
   record LinksTested(LinkTest result) implements Entry {}
 
   /// Whether writes need the links between the nodes.
@@ -303,6 +304,8 @@ public sealed interface Entry {
     NEEDED,
     /// A write succeeded while the links were cut.
     BYPASSED,
+    /// A write succeeded while all nodes were paused.
+    ANSWERED_BY_CLIENT,
     /// Writes did not succeed even with healthy links.
     UNDECIDED,
     /// The commit index of a node advanced while that node alone was cut off.

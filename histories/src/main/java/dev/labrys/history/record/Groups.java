@@ -138,11 +138,21 @@ public final class Groups {
   }
 
   /// Returns whether a group has lost half of its replicas since it last had a leader, as one does
-  /// that is being deleted.
+  /// that is being deleted. A declared group is never deleted.
   public synchronized boolean isDissolved(String group, long nanos) {
-    return valueAt(ledSizes, group, nanos)
-        .filter(size -> 2 * membersAt(group, nanos).size() <= size)
-        .isPresent();
+    return !topology.declares(group)
+        && valueAt(ledSizes, group, nanos)
+            .filter(size -> 2 * membersAt(group, nanos).size() <= size)
+            .isPresent();
+  }
+
+  /// Returns the groups that were reported before `nanos`, and that no node had a replica of then.
+  public synchronized List<String> vanishedAt(long nanos) {
+    return ledSizes.keySet().stream()
+        .filter(group ->
+            valueAt(ledSizes, group, nanos).isPresent() && membersAt(group, nanos).isEmpty())
+        .sorted()
+        .toList();
   }
 
   /// Returns whether a node answered the last request for its groups.

@@ -21,6 +21,7 @@ public final class RunEvents {
   private final Map<Long, RecordedFault> faults = new LinkedHashMap<>();
   private final NodePeriods periods = new NodePeriods();
   private final Groups groups = new Groups();
+  private final IndexReports indexReports = new IndexReports();
 
   private final Set<String> nodesWithStatus = new HashSet<>();
   private Entry.Origin origin = new Entry.Origin(0, 0);
@@ -68,6 +69,7 @@ public final class RunEvents {
     Optional<NodeStatus> status =
         polled.state() == NodeState.RUNNING ? polled.status() : Optional.empty();
     polled.status().ifPresent(_ -> nodesWithStatus.add(node));
+    groups.split(nanos, polled).forEach((group, own) -> indexReports.add(nanos, group, own));
     Condition condition =
         switch (polled.state()) {
           case STOPPED -> Condition.DOWN;
@@ -209,6 +211,11 @@ public final class RunEvents {
   /// Returns whether `node` has ever reported its status.
   public synchronized boolean hasReportedStatus(String node) {
     return nodesWithStatus.contains(node);
+  }
+
+  /// Returns whether a status at `nanos` should have an index, as earlier ones had.
+  public synchronized boolean owesIndex(String group, String node, boolean isLeader, long nanos) {
+    return indexReports.isExpected(group, node, isLeader, nanos);
   }
 
   /// Returns how far the host was monitored.

@@ -134,6 +134,11 @@ public record Topology(List<Role> roles, List<Rule> rules, boolean reportsGroups
     return problems;
   }
 
+  /// Returns whether the system file names this very group, and not only its family.
+  public boolean declares(String group) {
+    return ruleNamed(group).isPresent();
+  }
+
   private Optional<Rule> ruleNamed(String name) {
     return rules.stream().filter(rule -> rule.name().equals(name)).findFirst();
   }

@@ -5,10 +5,12 @@ import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
+import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.cluster.host.Await;
+import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.history.io.Recorder;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunEvents;
@@ -16,6 +18,7 @@ import dev.labrys.history.record.RunRecorder;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.OperationRecorder;
 import dev.labrys.workload.Pace;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -37,6 +40,9 @@ import java.util.function.Function;
 ///
 /// An existing cluster may have to keep a majority. Then only one follower is cut off, and its
 /// commit index must stand still while a write succeeds.
+///
+/// If no fault was on a link, a user's client or gateway gets a control of its own: while all nodes
+/// are paused, no write may succeed.
 ///
 /// The control follows the audit, so it does not disturb the test, and its requests are not part of
 /// the history.
@@ -81,19 +87,30 @@ public final class LinkControl {
     return links;
   }
 
-  /// Performs the control, if the run relies on a fault between nodes.
+  /// Performs the control, if the run relies on a fault between nodes or on a user's client.
   ///
   /// @param load the clients of the load, which have stopped
   /// @param connect opens clients like those, which record with the given recorder
   void perform(ClientPool load, Function<OperationRecorder, ClientPool> connect)
       throws IOException, InterruptedException {
     RunEvents events = recorder.events();
-    if (cluster.nodes().stream().filter(node -> !events.isRetired(node.name())).count() < 2
-        || !cluster.capabilities().has(Capability.CUT_LINKS)
-        || !FaultCoverage.countsFaultBetweenNodes(events)) {
+    boolean testsLinks =
+        cluster.nodes().stream().filter(node -> !events.isRetired(node.name())).count() > 1
+            && cluster.capabilities().has(Capability.CUT_LINKS)
+            && FaultCoverage.countsFaultBetweenNodes(events);
+    boolean testsClient =
+        context.experiment().cluster().hasUsersClient()
+            && context.experiment().cluster().running().isEmpty()
+            && cluster.capabilities().has(Capability.PAUSE);
+    if (!testsLinks && !testsClient) {
       return;
     }
-    context.progress().step("checking that the nodes can't bypass their links");
+    context
+        .progress()
+        .step(
+            testsLinks
+                ? "checking that the nodes can't bypass their links"
+                : "checking that the clients need the nodes");
     OperationRecorder unrecorded =
         new OperationRecorder(Recorder.to(_ -> {}, timeline::nowNanos), false);
     Optional<NodeId> silent = silentNode(Optional.empty());
@@ -114,7 +131,7 @@ public final class LinkControl {
           Math.min(
               REQUESTS_PER_SECOND, existing.map(ClusterFile::maxRate).orElse(Integer.MAX_VALUE));
       var _ = pool.resume(load, Pace.fixed(rate));
-      Entry.LinkTest result = test();
+      Entry.LinkTest result = test(testsLinks);
       recorder.record(new Entry.LinksTested(result));
       // An existing cluster must serve again before Labrys removes its keys and leaves.
       if (existing.isPresent() && result != Entry.LinkTest.UNDECIDED && !awaitNewWrite()) {
@@ -133,20 +150,31 @@ public final class LinkControl {
             .findFirst();
   }
 
-  private Entry.LinkTest test() throws IOException, InterruptedException {
+  private Entry.LinkTest test(boolean testsLinks) throws IOException, InterruptedException {
     long startNanos = timeline.nowNanos();
     for (int write = 0; write < MIN_WRITES; write++) {
       if (!awaitNewWrite()) {
         return Entry.LinkTest.UNDECIDED;
       }
     }
+    long nanos = timeline.nowNanos() - startNanos + recorder.events().setup().electionNanos();
+    if (!testsLinks) {
+      return pauseAllNodes(nanos);
+    }
     try {
-      return cluster.constraints().minUntouched() == 0
-          ? cutAllLinks(
-              timeline.nowNanos() - startNanos + recorder.events().setup().electionNanos())
-          : cutOffOneNode();
+      return cluster.constraints().minUntouched() == 0 ? cutAllLinks(nanos) : cutOffOneNode();
     } finally {
       cluster.network(Map.of());
+    }
+  }
+
+  private Entry.LinkTest pauseAllNodes(long nanos) throws IOException, InterruptedException {
+    try (Closeable _ =
+        () -> BestEffort.forEach(cluster.nodes(), node -> cluster.act(NodeAction.RESUME, node))) {
+      for (NodeId node : cluster.nodes()) {
+        cluster.act(NodeAction.PAUSE, node);
+      }
+      return awaitNewWrite(nanos) ? Entry.LinkTest.ANSWERED_BY_CLIENT : Entry.LinkTest.NEEDED;
     }
   }
 

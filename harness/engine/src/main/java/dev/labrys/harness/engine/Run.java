@@ -418,6 +418,14 @@ public final class Run {
           .maxOutage()
           .ifPresent(limit -> recorder.record(new Entry.OutageLimited(limit.toNanos())));
       probe.attachTo(clients);
+      if (context.workload().level().isPresent()) {
+        // At a weak level, only the final reads show a lost write.
+        recorder.listen(timed -> {
+          if (timed.entry() instanceof Entry.FaultChanged) {
+            clients.retireKeys();
+          }
+        });
+      }
       timeline.at(0, () -> nemesis.play(plan, seed, progress::completed, this::onPlanFinished));
       CompletableFuture<Void> load =
           clients.run(experiment.paced(context.workload().load()), seed.stream("workload"));

@@ -15,6 +15,7 @@ import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.StoryText;
+import dev.labrys.history.record.Setup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -198,6 +199,8 @@ public final class RunText {
           checked.add("linearizability");
         } else if (result instanceof CheckResult.Leveled leveled) {
           checked.add(leveled.verdict().required().toString());
+        } else if (result.cause().equals(Setup.ModelCheck.GUARANTEES)) {
+          checked.add("the rules of " + result.checker());
         }
       }
     }

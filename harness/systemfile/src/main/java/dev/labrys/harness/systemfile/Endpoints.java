@@ -17,7 +17,9 @@ import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.history.record.Groups;
 import dev.labrys.history.record.NodeStatus;
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -116,6 +118,21 @@ final class Endpoints implements Closeable {
       if (!isKept) {
         connection.close();
       }
+    }
+  }
+
+  /// Like [#send], for a request that has no effect. A real server may have closed an idle
+  /// connection, so the request is then repeated on a new one.
+  String ask(NodeId node, Address client, String request, Duration timeout) throws IOException {
+    boolean mayBeClosed =
+        idleConnections.containsKey(node) && system.deployment() != Deployment.SIMULATION;
+    try {
+      return send(node, client, request, timeout);
+    } catch (EOFException | SocketException e) {
+      if (!mayBeClosed) {
+        throw e;
+      }
+      return send(node, client, request, timeout);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.ClientFactory;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Runbook;
@@ -13,6 +14,7 @@ import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.Topology;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -31,6 +34,13 @@ final class StatusRequests {
   /// The minimum timeout of requests with TLS, which may include a handshake.
   private static final Duration TLS_TIMEOUT = Duration.ofMillis(600);
 
+  /// The timeout of a real node until one has answered, and the most that slow replies can extend
+  /// it to.
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(2);
+
+  /// A timeout is at least this multiple of the fastest reply so far.
+  private static final int SLOWDOWN = 4;
+
   private static final NodeStatus FOLLOWER = new NodeStatus(false, NodeStatus.NO_TERM, -1);
 
   private final SystemFile file;
@@ -38,6 +48,8 @@ final class StatusRequests {
   private final Endpoints endpoints;
   private final Supplier<Optional<ClientFactory>> clients;
   private final Function<NodeId, Map<String, List<String>>> placeholders;
+
+  private final AtomicLong fastestNanos = new AtomicLong(MAX_TIMEOUT.toNanos() / SLOWDOWN);
 
   /// The first malformed reply of each node.
   private final Map<NodeId, String> malformed = new ConcurrentSkipListMap<>();
@@ -85,16 +97,32 @@ final class StatusRequests {
   }
 
   private <T> Optional<T> send(Runbook.Access node, Duration timeout, Request<T> request) {
-    boolean isTooShort =
-        system.credentials().tls().isPresent() && timeout.compareTo(TLS_TIMEOUT) < 0;
+    long startNanos = System.nanoTime();
     try {
-      return request.send(isTooShort ? TLS_TIMEOUT : timeout);
+      Optional<T> reply = request.send(Collections.max(List.of(timeout, minTimeout())));
+      reply.ifPresent(
+          _ -> fastestNanos.accumulateAndGet(System.nanoTime() - startNanos, Math::min));
+      return reply;
     } catch (MalformedReplyException e) {
       malformed.putIfAbsent(node.id(), String.valueOf(e.getMessage()));
       return Optional.empty();
     } catch (IOException _) {
       return Optional.empty();
     }
+  }
+
+  /// Returns the time that a healthy node of this system may need.
+  private Duration minTimeout() {
+    boolean isDeclared =
+        file.variants().stream()
+            .anyMatch(role -> role.server().reportsStatus() || role.server().answersGroups());
+    Duration measured =
+        isDeclared && system.deployment() != Deployment.SIMULATION
+            ? Duration.ofNanos(SLOWDOWN * fastestNanos.get())
+            : Duration.ZERO;
+    return system.credentials().tls().isPresent()
+        ? Collections.max(List.of(measured, TLS_TIMEOUT))
+        : measured;
   }
 
   private Optional<NodeStatus> requestStatus(Runbook.Access node, Duration timeout)
@@ -108,7 +136,7 @@ final class StatusRequests {
     if (factory.isPresent()) {
       return factory.get().status(node.address(Program.CLIENT_PORT), system);
     }
-    String reply = endpoints.send(node.id(), node.address(Program.CLIENT_PORT), "status", timeout);
+    String reply = endpoints.ask(node.id(), node.address(Program.CLIENT_PORT), "status", timeout);
     Optional<NodeStatus> status = LineStatus.parse(reply);
     if (status.isEmpty()) {
       throw new MalformedReplyException(
@@ -149,7 +177,7 @@ final class StatusRequests {
         ? factory.get().groups(node.address(Program.CLIENT_PORT), role, timeout)
         : Optional.of(
             LineStatus.parseGroups(
-                endpoints.send(node.id(), node.address(Program.CLIENT_PORT), "groups", timeout)));
+                endpoints.ask(node.id(), node.address(Program.CLIENT_PORT), "groups", timeout)));
   }
 
   private Optional<Map<String, NodeStatus>> requireNames(Optional<Map<String, NodeStatus>> groups)

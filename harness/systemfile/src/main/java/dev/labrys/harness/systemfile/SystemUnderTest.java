@@ -118,7 +118,7 @@ public record SystemUnderTest(SystemFile file, HuntFields hunts, Optional<LabTre
   /// Returns the text by which [Systems#named] finds this system from any working directory.
   public String reference() {
     return lab.map(tree -> tree.directory().toString())
-        .orElse(ReadyMadeSystems.contains(file.path()) ? name() : file.path().toString());
+        .orElse(isReadyMade() ? name() : file.path().toString());
   }
 
   /// Returns the values of all settings.
@@ -178,6 +178,10 @@ public record SystemUnderTest(SystemFile file, HuntFields hunts, Optional<LabTre
   /// Returns whether its clients can't be tied to a node.
   public boolean clientsFindLeader() {
     return file.clients().client().filter(JavaClient.Named::findsLeader).isPresent();
+  }
+
+  public boolean isReadyMade() {
+    return ReadyMadeSystems.contains(file.path());
   }
 
   /// Returns whether a gateway translates the line protocol.
@@ -252,8 +256,7 @@ public record SystemUnderTest(SystemFile file, HuntFields hunts, Optional<LabTre
   public Deployment fastestDeployment() {
     boolean isOnRequest =
         file.driver() == SystemFile.DriverName.BINARY
-            || (file.driver() == SystemFile.DriverName.JVM
-                && !ReadyMadeSystems.contains(file.path()));
+            || (file.driver() == SystemFile.DriverName.JVM && !isReadyMade());
     return deployments().contains(Deployment.SIMULATION) && !isOnRequest
         ? Deployment.SIMULATION
         : defaultDeployment();

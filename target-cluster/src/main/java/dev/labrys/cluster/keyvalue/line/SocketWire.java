@@ -5,6 +5,7 @@ import dev.labrys.cluster.keyvalue.MalformedReplyException;
 import dev.labrys.cluster.keyvalue.NotDoneException;
 import dev.labrys.history.record.FailureReason;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -66,7 +67,7 @@ record SocketWire(String server, Socket socket) implements Dialer.Wire {
         throw new IOException("timed-out", e);
       }
       if (length < 0) {
-        throw new IOException("connection-lost");
+        throw new EOFException("connection-lost");
       }
       if (chunk[length - 1] == '\n') {
         line.write(chunk, 0, length - 1);

@@ -54,7 +54,10 @@ public final class CoverageCheck {
             new FaultLeaks(record)
                 .find()
                 .orElseGet(() -> new FaultCoverage(record.events()).check()))
-        : List.of(operations.orElseGet(() -> check.valid("; no faults were requested")));
+        : List.of(
+            operations
+                .or(new FaultLeaks(record)::checkLinkTest)
+                .orElseGet(() -> check.valid("; no faults were requested")));
   }
 
   /// Returns why the operations of a model are too trivial to be meaningful, or empty if they are

@@ -97,9 +97,22 @@ public final class Failovers {
                       groups.all().stream().map(Topology.Group::family).distinct().toList())));
     }
     Failovers failovers = new Failovers(record.events());
-    return failovers.terms.containsKey(Groups.MAIN)
-        ? List.of()
-        : List.of(new CheckResult.StatusOnly(CHECKER, Status.VALID, failovers.describeGroups()));
+    List<CheckResult> results = new ArrayList<>();
+    if (!failovers.terms.containsKey(Groups.MAIN)) {
+      results.add(new CheckResult.StatusOnly(CHECKER, Status.VALID, failovers.describeGroups()));
+    }
+    List<String> deleted =
+        groups.vanishedAt(Long.MAX_VALUE).stream()
+            .filter(name -> !groups.topology().declares(name))
+            .toList();
+    if (!deleted.isEmpty()) {
+      results.add(
+          CheckResult.StatusOnly.unchecked(
+              "groups",
+              "%s vanished, and counted as deleted, among them %s; list those that must remain under 'groups' in the system file"
+                  .formatted(CheckResult.count(deleted.size(), "group"), deleted.getFirst())));
+    }
+    return results;
   }
 
   /// Returns a text such as `in quorum (role controller); none seen in the 6 partition groups`.

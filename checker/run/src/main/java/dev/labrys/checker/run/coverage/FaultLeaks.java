@@ -71,7 +71,7 @@ final class FaultLeaks {
         .or(this::checkLinkTest);
   }
 
-  private Optional<CheckResult> checkLinkTest() {
+  Optional<CheckResult> checkLinkTest() {
     return record.events().all(Entry.LinksTested.class).stream()
         .findFirst()
         .flatMap(test ->
@@ -85,6 +85,13 @@ final class FaultLeaks {
                               + " audit: either their traffic bypasses those links (try 'addresses:"
                               + " ip' in the system file), or a node acknowledges writes without a"
                               + " quorum"));
+              case ANSWERED_BY_CLIENT ->
+                  Optional.of(
+                      anomaly(
+                          "write acknowledged while all nodes were down",
+                          "a write succeeded while all nodes were paused, after the audit: the"
+                              + " client or gateway answers by itself, or reaches other servers"
+                              + " than those that Labrys started"));
               case UNDECIDED -> Optional.of(untestedLinks(test.nanos()));
               case BYPASSED_BY_NODE ->
                   Optional.of(
@@ -110,8 +117,8 @@ final class FaultLeaks {
   /// Other runs must not make up for one whose cluster was healthy, and yet served no write.
   private CheckResult untestedLinks(long nanos) {
     String reason =
-        "writes stopped succeeding after the audit, so it is not known whether the nodes bypass"
-            + " their links";
+        "writes stopped succeeding after the audit, so it is not known whether they need the nodes"
+            + " and their links";
     long fromNanos =
         record.events().all(Entry.AuditEnded.class).stream()
             .mapToLong(Timed::nanos)

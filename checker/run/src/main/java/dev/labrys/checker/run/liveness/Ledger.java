@@ -243,6 +243,14 @@ final class Ledger {
         // This includes the groups that the node no longer reports.
         groups.values().forEach(group -> group.claimants.remove(poll.node()));
         events.groups().split(nanos, poll).forEach((name, own) -> onPoll(nanos, name, own));
+        events.groups().vanishedAt(nanos).stream()
+            .filter(name -> isJudged.test(name) && !events.groups().isDissolved(name, nanos))
+            .forEach(name ->
+                fail(
+                    new Obligation(Kind.LEADER, "", name),
+                    nanos,
+                    nanos,
+                    () -> "no node reports this group any more"));
       }
       case Entry.RoleChanged role when role.isLeader() && window.leaders().contains(role.node()) ->
           group(Groups.MAIN).onLeader(nanos, role.term());
@@ -374,6 +382,10 @@ final class Ledger {
         onLeader(nanos, status.term());
       }
       long applied = status.log().progress();
+      if (applied < 0 && events.owesIndex(name, poll.node(), status.isLeader(), nanos)) {
+        fail(catchUp, nanos, nanos, () -> "it has stopped reporting its index");
+        return;
+      }
       Replica replica = replica(poll.node());
       replica.known =
           Math.max(

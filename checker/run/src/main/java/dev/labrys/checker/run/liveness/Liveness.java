@@ -3,6 +3,7 @@ package dev.labrys.checker.run.liveness;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
+import dev.labrys.checker.run.crash.CrashCheck;
 import dev.labrys.checker.run.excuse.Excuses;
 import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.history.Interval;
@@ -24,6 +25,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks the rule of liveness: while a majority is healthy and connected and the other nodes can't
@@ -108,6 +111,9 @@ public final class Liveness {
   }
 
   private List<CheckResult> check() {
+    if (!requests.isEmpty() && requests.stream().noneMatch(Request::isOk)) {
+      return List.of(neverServed());
+    }
     List<Window> windows = health.judgedWindows();
     windows.forEach(this::judge);
     for (Topology.Group group : events.groups().all()) {
@@ -148,6 +154,33 @@ public final class Liveness {
                 undecided,
                 Comparator.comparing(CheckResult::isAnomaly).thenComparing(CheckResult::status)))
         : List.copyOf(violations.values());
+  }
+
+  /// Without a single success, the record can't tell a bug from a cluster that was set up wrongly.
+  private CheckResult neverServed() {
+    Map<String, Long> errors =
+        requests.stream()
+            .collect(
+                Collectors.groupingBy(
+                    // The same error from each node counts as one.
+                    request ->
+                        request.lastNode().isEmpty()
+                            ? request.error()
+                            : request.error().replace(request.lastNode(), "a node"),
+                    TreeMap::new,
+                    Collectors.counting()));
+    Map.Entry<String, Long> commonest =
+        Collections.max(errors.entrySet(), Map.Entry.comparingByValue());
+    return CheckResult.StatusOnly.anomaly(
+        CHECKER,
+        "no request succeeded",
+        "the cluster never served a request; %,d of %,d ended with: %s"
+            .formatted(
+                commonest.getValue(),
+                requests.size(),
+                commonest.getKey().isEmpty()
+                    ? "no reply"
+                    : CrashCheck.toSingleLine(commonest.getKey())));
   }
 
   private void judge(Window window) {

@@ -165,8 +165,11 @@ public final class LivenessWatch {
   /// Returns whether transfers of the leadership have been refused since before `nanos`. Unlike
   /// membership changes, they are not repeated by the nemesis.
   public boolean isRefusingTransfers(long nanos) {
-    return debts(nanos)
-        .anyMatch(debt -> debt.obligation.kind() == Obligation.Kind.LEADERSHIP_TRANSFER);
+    return ledger.stream()
+        .flatMap(current -> current.open().stream())
+        .anyMatch(debt ->
+            debt.obligation.kind() == Obligation.Kind.LEADERSHIP_TRANSFER
+                && debt.fromNanos <= nanos);
   }
 
   /// Returns the nodes that have not been seen to advance since before `nanos`.

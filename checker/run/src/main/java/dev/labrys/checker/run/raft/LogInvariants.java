@@ -352,7 +352,8 @@ final class LogInvariants {
 
   private void accepted(NodeView node, NodeView leader, Summary message) {
     long index = message.index();
-    // Committed entries are safe on other nodes, so a follower may confirm them from memory.
+    // A follower may acknowledge a snapshot that it has not stored yet, up to its commit index:
+    // those entries are safe on other nodes.
     if (index
         > Math.max(
             storedIndex(node), Math.min(node.state.commitIndex(), node.log.snapshot().index()))) {

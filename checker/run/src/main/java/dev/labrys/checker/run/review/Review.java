@@ -18,6 +18,7 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
+import dev.labrys.history.record.Setup;
 import dev.labrys.history.record.Timed;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,6 +49,9 @@ public final class Review {
   /// The writes that were lost. Reports count all of them, but explain only one.
   private final Set<Operation> lostWrites = new LinkedHashSet<>();
 
+  /// What the check has asked for, and this run does not have. No rule about it has been applied.
+  private final Set<String> missingInputs = new LinkedHashSet<>();
+
   private Optional<String> summary = Optional.empty();
   private Optional<String> gap = Optional.empty();
   private boolean isRejected;
@@ -74,12 +78,25 @@ public final class Review {
 
   /// Returns the operations of one function, whatever their outcome.
   public List<Operation> calls(String function) {
-    return operations.stream().filter(each -> each.function().equals(function)).toList();
+    return noteIfEmpty(
+        operations.stream().filter(each -> each.function().equals(function)).toList(),
+        "'%s' operations".formatted(function));
   }
 
   /// Returns the successful operations of one function.
   public List<Operation> successes(String function) {
-    return calls(function).stream().filter(Operation::isOk).toList();
+    return noteIfEmpty(
+        operations.stream()
+            .filter(each -> each.isOk() && each.function().equals(function))
+            .toList(),
+        "successful '%s' operations".formatted(function));
+  }
+
+  private <T> List<T> noteIfEmpty(List<T> input, String description) {
+    if (input.isEmpty()) {
+      missingInputs.add(description);
+    }
+    return input;
   }
 
   /// Returns the operations on each key.
@@ -119,16 +136,19 @@ public final class Review {
   /// clients. A check that expects something to happen in time may count only on those.
   public List<Interval> healthyPeriods() {
     RunEvents events = record.events();
-    return new Health(events)
-        .windows(0, events.endNanos(), events.setup().recoveryNanos()).stream()
-            .filter(window -> window.isWhole() && window.hasClients())
-            .map(window -> new Interval(window.fromNanos(), window.toNanos()))
-            .toList();
+    return noteIfEmpty(
+        new Health(events)
+            .windows(0, events.endNanos(), events.setup().recoveryNanos()).stream()
+                .filter(window -> window.isWhole() && window.hasClients())
+                .map(window -> new Interval(window.fromNanos(), window.toNanos()))
+                .toList(),
+        "healthy periods of a whole bound");
   }
 
   /// Returns the periods in which one node was seen to lead one term.
   public List<Interval> leaderships() {
-    return record.events().leaderships().stream().map(NodePeriod::interval).toList();
+    return noteIfEmpty(
+        record.events().leaderships().stream().map(NodePeriod::interval).toList(), "known leaders");
   }
 
   /// A value that a fault of your own has recorded, and the time at which it did so.
@@ -136,10 +156,12 @@ public final class Review {
 
   /// Returns the values that faults of your own have recorded under a name, in order.
   public List<Recorded> recorded(String name) {
-    return record.events().all(Entry.ValueRecorded.class).stream()
-        .filter(each -> each.entry().name().equals(name))
-        .map(each -> new Recorded(each.nanos(), each.entry().value()))
-        .toList();
+    return noteIfEmpty(
+        record.events().all(Entry.ValueRecorded.class).stream()
+            .filter(each -> each.entry().name().equals(name))
+            .map(each -> new Recorded(each.nanos(), each.entry().value()))
+            .toList(),
+        "values recorded as '%s'".formatted(name));
   }
 
   /// Returns the maximum election timeout of the system.
@@ -247,8 +269,17 @@ public final class Review {
           new CheckResult.StatusOnly(
               model,
               Status.VALID,
+              Setup.ModelCheck.GUARANTEES,
               summary.orElse(
                   "no violation in " + CheckResult.count(operations.size(), "operation"))));
+    }
+    if (!missingInputs.isEmpty()
+        && results.stream().allMatch(result -> result.status() == Status.VALID)) {
+      results.add(
+          CheckResult.StatusOnly.unchecked(
+              model,
+              "no rule that needs the following was applied, because the run has none: "
+                  + String.join(", ", missingInputs)));
     }
     return results;
   }

@@ -501,4 +501,10 @@ public record ClusterPlan(
   public Optional<String> majorityProtection() {
     return running.flatMap(file -> file.missing(ClusterFile.Consent.MAJORITY_LOSS));
   }
+
+  /// Returns whether requests pass through a client or gateway that did not come with Labrys.
+  public boolean hasUsersClient() {
+    return userCode().extensions(deployment()).client().isPresent()
+        || (!tested().isReadyMade() && (tested().hasJavaClient() || tested().hasGateway()));
+  }
 }
