@@ -42,6 +42,8 @@ lint-scripts: ## Check the scripts, the workflows, and the formatting of Go and 
 docs: ## Build the documentation; open target/site/index.html
 	mdbook build docs
 	mdbook build docs/findings
+	./labrys --version
+	tools/release/javadoc.sh "$$(./labrys --java-home)" harness/cli/target/labrys.jar target/site/api
 
 ##@ The other tiers, as root
 

@@ -19,8 +19,7 @@ faults:
   - latency
   - pause
   - kill
-  # The sleep stall.
-  - stall-timers:target=leader,duration=1400ms
+  - sleep stall: stall-timers:target=leader,duration=1400ms
   - clock
   - disk-slow,disk-stall,disk-error
   - hunt

@@ -18,6 +18,6 @@ systems:
   # nats-server#7564, default settings: power loss drops acknowledged messages (nats/lost-streams).
   - {system: nats, nodes: 3, set: {sync-interval: 2m, damaged-files: false}, expect: violation}
   # Ratis 3.3.0, no known fix: a server forgets its vote after a power loss (ratis/lost-votes).
-  - {system: ratis, nodes: 3, set: {version: 3.3.0}, expect: violation}
+  - {system: ratis, nodes: 3, set: {library: 3.3.0}, expect: violation}
   # ZOOKEEPER-4925, fixed in 3.9.4: servers miss committed writes (zookeeper/lost-writes).
   - {system: zookeeper, nodes: 5, set: {version: 3.9.3, trust-empty-snapshot: true}, expect: violation}

@@ -64,7 +64,7 @@ cases:
   - system: jraft
     name: campaign-before-persist
     title: A candidate requests votes before it stores its term and vote
-    set: {version: 1.4.0}
+    set: {library: 1.4.0}
     fixed-in: 1.4.1
     link: https://github.com/sofastack/sofa-jraft/pull/1245
     symptoms: [{finding: vote-durability}, {finding: monotone-term}]
@@ -72,7 +72,7 @@ cases:
   - system: jraft
     name: unstored-vote
     title: A node grants a vote that it failed to store
-    set: {version: 1.4.0}
+    set: {library: 1.4.0}
     fixed-in: 1.4.1
     link: https://github.com/sofastack/sofa-jraft/pull/1243
     symptoms: [{finding: vote-durability, faults: [disk-error]}, {finding: election-safety, faults: [disk-error]}]
@@ -80,7 +80,7 @@ cases:
   - system: jraft
     name: sole-voter-read
     title: A restarted sole voter serves reads before it has replayed its log
-    set: {version: 1.3.14}
+    set: {library: 1.3.14}
     fixed-in: 1.3.15
     link: https://github.com/sofastack/sofa-jraft/pull/1109
     symptoms: [{finding: stale-read}]
@@ -88,14 +88,14 @@ cases:
   - system: jraft
     name: replicator-lock-leak
     title: A destroyed replicator stays locked, and blocks a sending thread forever
-    set: {version: 1.3.14}
+    set: {library: 1.3.14}
     fixed-in: 1.3.15
     link: https://github.com/sofastack/sofa-jraft/pull/1108
     symptoms: [{finding: hang}, {finding: stuck-replica}, {finding: no-recovery}]
   - system: ratis
     name: heartbeat-match-index
     title: Without gRPC, a heartbeat makes the leader count a follower's unverified entries
-    set: {version: 3.2.2}
+    set: {library: 3.2.2}
     fixed-in: 3.3.0
     link: https://github.com/apache/ratis/pull/1519
     symptoms: [{finding: commitment}, {finding: leader-completeness}, {finding: lost-write}, {finding: stuck-replica, set: {transport: netty}}]
@@ -104,21 +104,21 @@ cases:
   - system: ratis
     name: partial-snapshot
     title: An unfinished snapshot transfer leaves a follower's state machine paused
-    set: {version: 3.2.2}
+    set: {library: 3.2.2}
     fixed-in: 3.3.0
     link: https://github.com/apache/ratis/pull/1372
     symptoms: [{finding: stuck-replica}]
   - system: ratis
     name: gap-written-to-log
     title: An entry with a wrong index reaches the disk, and the log no longer loads
-    set: {version: 3.2.2}
+    set: {library: 3.2.2}
     fixed-in: 3.3.0
     link: https://github.com/apache/ratis/pull/1439
     symptoms: [{finding: crash, at: "LogSegment.append"}, {finding: failed-restart, at: "LogSegment.append"}]
   - system: ratis
     name: appender-not-restarted
     title: After an exception, a leader never replicates to that follower again
-    set: {version: 3.2.2}
+    set: {library: 3.2.2}
     fixed-in: 3.3.0
     link: https://github.com/apache/ratis/pull/1425
     symptoms: [{finding: stuck-replica}, {finding: no-recovery}]
@@ -127,7 +127,7 @@ cases:
   - system: ratis
     name: purged-previous-entry
     title: A follower that needs exactly the leader's first entry gets no snapshot
-    set: {version: 3.2.2}
+    set: {library: 3.2.2}
     fixed-in: 3.3.0
     link: https://github.com/apache/ratis/pull/1420
     symptoms: [{finding: stuck-replica}]

@@ -1,3 +1,4 @@
+import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.result.Rule;
 import dev.labrys.checker.run.review.Check;
 import dev.labrys.checker.run.review.Clue;
@@ -46,6 +47,16 @@ public class Seats implements Workload, KeyedScript {
 
   public Check check() {
     return review -> review.byKey().forEach(seat -> check(seat, review));
+  }
+
+  public Optional<Check> checkAt(Level level) {
+    return Optional.of(level.permitsStaleReads() ? Seats::checkFinalOwners : check());
+  }
+
+  static void checkFinalOwners(Review review) {
+    for (List<Operation> seat : review.byKey()) {
+      check(seat.stream().filter(each -> each.function().equals("booking") || review.isFinal(each)).toList(), review);
+    }
   }
 
   static void check(List<Operation> seat, Review review) {

@@ -1,7 +1,10 @@
 name: jraft
 description: SOFAJRaft, a Raft library in Java
+library:
+  name: com.alipay.sofa:jraft-core
+  versions: ["1.3", "1.4"]
 maven:
-  - com.alipay.sofa:jraft-core:{version}
+  - com.alipay.sofa:jraft-core:{library-version}
   - org.slf4j:slf4j-simple:1.7.36
 build:
   - sh
@@ -9,7 +12,7 @@ build:
   - "{java-home}"
   - "{here}"
   - "{classpath}:{labrys-sdk-jar}"
-  - "{version}"
+  - "{library}"
   - jraft-core
   - com/alipay/sofa/jraft/Node.java
   - "false"
@@ -34,7 +37,7 @@ start:
   - "-Dinit-delay={init-delay}"
   - "-Dreport-votes={report-votes}"
   - -cp
-  - "{build}/classes:{classpath}:{labrys-sdk-jar}"
+  - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-sdk-jar}"
   - JraftNode
   - "{peer-host}"
   - "{peer-port}"
@@ -61,7 +64,7 @@ admin: [members, transfer, snapshot]
 cluster-sizes: [1, 2, 3, 3, 3, 3, 4, 5]
 settings:
   log-level: {default: info, values: [warn, info, debug, trace]}
-  version: 1.4.1
+  library: 1.4.1
   reads: linearizable
   # In milliseconds. The minimum is half of it.
   max-election-timeout: 2000

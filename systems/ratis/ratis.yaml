@@ -1,10 +1,13 @@
 name: ratis
 description: Apache Ratis, a Raft library in Java
+library:
+  name: org.apache.ratis:ratis-server
+  versions: ["3.2", "3.3"]
 maven:
-  - org.apache.ratis:ratis-server:{version}
-  - org.apache.ratis:ratis-grpc:{version}
-  - org.apache.ratis:ratis-netty:{version}
-  - org.apache.ratis:ratis-metrics-default:{version}
+  - org.apache.ratis:ratis-server:{library-version}
+  - org.apache.ratis:ratis-grpc:{library-version}
+  - org.apache.ratis:ratis-netty:{library-version}
+  - org.apache.ratis:ratis-metrics-default:{library-version}
   - org.slf4j:slf4j-simple:2.0.18
 build:
   - sh
@@ -12,7 +15,7 @@ build:
   - "{java-home}"
   - "{here}"
   - "{classpath}:{labrys-sdk-jar}"
-  - "{version}"
+  - "{library}"
   - ratis-server
   - org/apache/ratis/server/impl/RaftServerImpl.java
   - "false"
@@ -35,7 +38,7 @@ start:
   - "-Draft.server.log.appender.snapshot.chunk.size.max={snapshot-chunk}"
   - "-Draft.server.log.log-metadata.enabled={log-commit-index}"
   - -cp
-  - "{build}/classes:{classpath}:{labrys-sdk-jar}"
+  - "{build}/classes:{build}/modules:{build}/jars/*:{classpath}:{labrys-sdk-jar}"
   - RatisNode
   - "{id}"
   - "{peer-host}"
@@ -62,7 +65,7 @@ tolerates:
   - membership-changes: {pre-vote: true}
 settings:
   log-level: {default: info, values: [warn, info, debug, trace]}
-  version: 3.3.0
+  library: 3.3.0
   reads: log
   # In milliseconds. The minimum is half of it.
   max-election-timeout: 2000

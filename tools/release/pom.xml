@@ -111,6 +111,17 @@
             </configuration>
           </execution>
           <execution>
+            <id>site-api</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/javadoc.sh</executable>
+              <commandlineArgs>"${java.home}" %classpath "${project.build.directory}/site/api"</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
             <id>javadoc</id>
             <phase>prepare-package</phase>
             <goals>

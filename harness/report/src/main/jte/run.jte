@@ -1,7 +1,6 @@
 <%-- The page of a run. --%>
 @import static dev.labrys.harness.report.DisplayText.*
 @import dev.labrys.checker.result.CheckResult
-@import dev.labrys.checker.result.CheckedHistory
 @import dev.labrys.history.FaultInterval
 @import java.util.Optional
 @param HtmlFile file
@@ -12,6 +11,9 @@
 <a class="skip" href="#board">Skip to the charts</a>
 <header class="verdict">
 @template.verdict(run.name(), page.started(), report.conclusion().status(), page.headline())
+@if(page.violation().isPresent())
+<p class="proof">${sentence(page.violation().get().describe(), 4000)}@if(story.isPresent() && story.get().isWithoutFaults()) <b>${StoryText.NO_FAULT}</b>@endif</p>
+@endif
 @if(story.isPresent())
 @if(!page.evidence().isEmpty())
 <pre class="evidence">${page.evidence()}</pre>
@@ -48,11 +50,12 @@
 </div>
 </section>
 @endif
-@for(CheckResult result : report.checkResults())
-@if(result instanceof CheckResult.Leveled leveled)
+@for(CheckResult.Leveled leveled : page.levels(true))
 @template.levels(leveled.verdict(), leveled.verdict().witness().stream().toList(), FaultInterval.of(report.history()))
-@endif
 @endfor
+@if(page.leadsWithOperations())
+@template.operations(page)
+@endif
 <section id="charts" class="card" aria-labelledby="chartstitle">
 <div class="heading">
 <h2 id="chartstitle">Overview</h2>
@@ -105,20 +108,12 @@
 </details>
 <p id="boardlive" class="unseen" role="status" aria-live="polite"></p>
 </section>
-@if(page.timeline().isPresent())
-!{CheckedHistory checked = page.timeline().get(); Excerpt excerpt = Excerpt.of(checked, RunPage.MAX_OPERATIONS);}
-@template.stage(title = @`
-<h2 id="stagetitle">${RunPage.timelineTitle(checked.verdict())}</h2>
-<p class="hint">${sentence(checked.checker() + VerdictPage.reason(checked.verdict()).map(reason -> ": " + reason).orElse(""), 4000)}
-@if(!excerpt.isComplete())Showing ${number(excerpt.operations().size())} of ${number(excerpt.total())} operations.@endif</p>
-`)
-@template.counterexample(checked, excerpt)
-@template.data("data", HtmlFile.data(json -> PageData.write(json, checked, excerpt, page.faultLabels())))
+@if(!page.leadsWithOperations())
+@template.operations(page)
 @endif
-<details id="steps" class="card fold" hidden>
-<summary id="stepstitle">Order</summary>
-<ol id="steplist" class="steplist"></ol>
-</details>
+@for(CheckResult.Leveled leveled : page.levels(false))
+@template.levels(leveled.verdict(), leveled.verdict().witness().stream().toList(), FaultInterval.of(report.history()))
+@endfor
 <section class="card" aria-labelledby="checkstitle">
 <h2 id="checkstitle">Checkers</h2>
 @template.checks(report.checkResults())

@@ -51,7 +51,7 @@ public record Workloads(List<Workload> members) {
     members.forEach(each -> taken.addAll(List.of(each.name(), each.model())));
     for (Workload workload : own) {
       String name = workload.name();
-      if (!name.matches("[a-z][a-z0-9-]{0,39}") || !taken.add(name)) {
+      if (name == null || !name.matches("[a-z][a-z0-9-]{0,39}") || !taken.add(name)) {
         throw new InvalidInputException(
             "%s can't be named '%s': use lowercase words with hyphens that no other workload has"
                 .formatted(workload.getClass().getSimpleName(), name));

@@ -13,22 +13,17 @@ import dev.labrys.history.PublicApi;
 @PublicApi
 public record Rule(Violation.Kind kind, String name, String statement) {
   public static final Rule LOST_WRITE =
-      general(
-          Violation.Kind.LOST_WRITE,
-          "An acknowledged write is committed, and a committed entry is never lost (Raft paper,"
-              + " §5.4).");
+      general(Violation.Kind.LOST_WRITE, "An acknowledged write is never lost.");
   public static final Rule ABORTED_READ =
       general(
-          Violation.Kind.ABORTED_READ,
-          "A request that was reported as failed never takes effect (Raft paper, §8).");
+          Violation.Kind.ABORTED_READ, "A request that was reported as failed never takes effect.");
   public static final Rule STALE_READ =
       general(
-          Violation.Kind.STALE_READ,
-          "A read reflects every write that completed before it began (Raft paper, §8).");
+          Violation.Kind.STALE_READ, "A read reflects every write that completed before it began.");
   public static final Rule INCONSISTENT_HISTORY =
       general(
           Violation.Kind.INCONSISTENT_HISTORY,
-          "Each operation takes effect once, between its call and its response (Raft paper, §8).");
+          "Each operation takes effect once, between its call and its response.");
 
   public Rule {
     if (!name.matches("[A-Za-z0-9][\\w -]{0,59}")) {

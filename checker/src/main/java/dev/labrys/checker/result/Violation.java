@@ -3,6 +3,7 @@ package dev.labrys.checker.result;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// A proven violation of a property by the system under test.
 ///
@@ -17,6 +18,7 @@ import java.util.Locale;
 /// @param evidence the observations that prove it: a sentence, and any further lines of detail
 /// @param place where in the code a node crashed or deadlocked, without line numbers; otherwise
 ///   empty
+/// @param ownHeadline replaces the [#headline] of its kind
 public record Violation(
     String property,
     Kind kind,
@@ -24,7 +26,9 @@ public record Violation(
     long onsetNanos,
     long timeNanos,
     String evidence,
-    String place) {
+    String place,
+    Optional<String> ownHeadline) {
+
   /// Orders violations by kind, data loss first, and then by time.
   public static final Comparator<Violation> BY_SEVERITY =
       Comparator.comparing(Violation::kind).thenComparingLong(Violation::timeNanos);
@@ -50,7 +54,7 @@ public record Violation(
       long timeNanos,
       String evidence,
       String place) {
-    this(property, kind, nodes, timeNanos, timeNanos, evidence, place);
+    this(property, kind, nodes, timeNanos, timeNanos, evidence, place, Optional.empty());
   }
 
   /// Creates a violation without a duration that is not a crash.
@@ -143,7 +147,33 @@ public record Violation(
 
   /// Returns this violation with an earlier onset.
   public Violation since(long nanos) {
-    return new Violation(property, kind, nodes, nanos, timeNanos, evidence, place);
+    return new Violation(property, kind, nodes, nanos, timeNanos, evidence, place, ownHeadline);
+  }
+
+  /// Returns what went wrong as a short sentence, without times, values or a period.
+  public String headline() {
+    String node = nodes.isEmpty() ? "a node" : nodes.getFirst();
+    return ownHeadline.orElse(
+        switch (kind) {
+          case LOST_WRITE -> "an acknowledged write was lost";
+          case INVARIANT -> property + " is violated";
+          case DIVERGED_REPLICA -> "the replica of %s differs from the others".formatted(node);
+          case CORRUPT_VALUE -> "a stored value is corrupt";
+          case ABORTED_READ -> "a write that was reported as failed took effect";
+          case STALE_READ -> "a read returned an outdated value";
+          case GUARANTEE -> "a guarantee is broken: " + property;
+          case INCONSISTENT_HISTORY -> "no order of the operations explains their results";
+          case FAILED_RESTART -> node + " failed to restart";
+          case CRASH -> node + " crashed";
+          case LIVELOCK -> "the nodes are busy in an endless loop";
+          case HANG -> node + " hangs";
+          case RESOURCE_EXHAUSTION -> node + " ran out of resources";
+          case NO_RECOVERY -> "the cluster stopped serving";
+          case STUCK_REPLICA -> "the replica of %s is stuck".formatted(node);
+          case UNSTABLE_LEADERSHIP -> "a healthy cluster did not keep its leader";
+          case FAILED_ADMIN_OPERATION -> "a %s kept failing".formatted(property);
+          case UNANSWERED_REQUEST -> node + " left a request unanswered";
+        });
   }
 
   public Id id() {

@@ -21,6 +21,7 @@ import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.WallClock;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.membership.Rejoins;
+import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
@@ -456,7 +457,11 @@ public final class ServerCluster
     private void logCrash(String line) {
       if (!hasLoggedCrash && !node.hasDiskError()) {
         hasLoggedCrash = true;
-        crashLines.add(line);
+        String output = tail(Integer.MAX_VALUE);
+        crashLines.add(
+            output.contains(line)
+                ? NodeLog.firstMessage(output.substring(output.lastIndexOf(line)))
+                : line);
       }
     }
 

@@ -103,6 +103,9 @@ public final class YamlReader {
       if (scalar.getTag().isPresent()) {
         throw unsupportedTag(line(event), scalar.getTag().get());
       }
+      if (scalar.getValue().indexOf('\0') >= 0) {
+        throw Yaml.error(line(event), "a value must not contain the character NUL");
+      }
       return new Yaml.Scalar(line(event), scalar.getValue());
     }
     throw Yaml.error(line(event), "expected a scalar key");

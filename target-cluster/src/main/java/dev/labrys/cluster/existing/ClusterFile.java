@@ -5,14 +5,13 @@ import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.TextFiles;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.cluster.credentials.Credentials;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -119,16 +118,15 @@ public record ClusterFile(
   /// @throws InvalidInputException if it is invalid
   /// @throws IOException if it cannot be read
   public static ClusterFile read(Path file) throws IOException {
-    return parse(file.toAbsolutePath().normalize(), Files.readString(file));
+    return parse(file.toAbsolutePath().normalize(), TextFiles.read(file));
   }
 
   /// Returns whether a YAML file describes a running cluster, and not a system.
   public static boolean isClusterFile(Path file) throws IOException {
+    String text = TextFiles.read(file);
     try {
-      Map<String, Yaml> fields = YamlFields.of(YamlReader.read(Files.readString(file))).fields();
+      Map<String, Yaml> fields = YamlFields.of(YamlReader.read(text)).fields();
       return Stream.of("system", "nodes", "kubernetes").anyMatch(fields::containsKey);
-    } catch (CharacterCodingException e) {
-      throw new InvalidInputException(file + " is not UTF-8 text", e);
     } catch (InvalidInputException e) {
       throw InvalidInputException.in(file, e);
     }

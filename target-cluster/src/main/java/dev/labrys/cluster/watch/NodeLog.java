@@ -139,6 +139,15 @@ public final class NodeLog {
     return LogTail.withStackTraces(file, start);
   }
 
+  /// Returns the first line of `output`, and the second if the first ends with a colon, as that of
+  /// a panic in Rust does.
+  public static String firstMessage(String output) {
+    List<String> lines = output.lines().limit(2).toList();
+    return lines.size() > 1 && !lines.getFirst().endsWith(":")
+        ? lines.getFirst()
+        : String.join("\n", lines);
+  }
+
   /// Returns the number of bytes that [#trim] has removed.
   public synchronized long removedBytes() {
     return removedBytes;
@@ -256,7 +265,7 @@ public final class NodeLog {
     private static String lineAt(FileChannel log, long match) throws IOException {
       String before = new String(read(log, Math.max(0, match - CONTEXT_BYTES), match), UTF_8);
       String after = new String(read(log, match, match + CONTEXT_BYTES), UTF_8);
-      return before.substring(before.lastIndexOf('\n') + 1) + after.lines().findFirst().orElse("");
+      return before.substring(before.lastIndexOf('\n') + 1) + firstMessage(after);
     }
   }
 }

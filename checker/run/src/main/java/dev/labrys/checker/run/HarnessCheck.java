@@ -7,6 +7,7 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.Timed;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +56,26 @@ record HarnessCheck(RunEvents events) {
     if (!events.entries(Entry.LimitExceeded.class).isEmpty()) {
       return failure("run cut short", "the run ended at a limit of the simulator");
     }
+    List<String> unobserved = unobservedNodes();
+    if (!unobserved.isEmpty()) {
+      return failure(
+          "nodes not observed",
+          "the record has no poll of %s from the end of the load"
+              .formatted(String.join(", ", unobserved)));
+    }
     return checkFaults(deviations);
+  }
+
+  /// Returns the nodes that were polled neither in the last bound of the load, nor in the audit. A
+  /// replica that is stuck would then go unnoticed.
+  private List<String> unobservedNodes() {
+    List<String> nodes = new ArrayList<>(events.setup().nodes());
+    Timed.since(
+            events.all(Entry.Polled.class),
+            Timed::nanos,
+            events.loadEndNanos() - events.setup().recoveryNanos())
+        .forEach(poll -> nodes.remove(poll.entry().node()));
+    return events.entries(Entry.AuditEnded.class).isEmpty() ? List.of() : nodes;
   }
 
   private CheckResult checkFaults(List<String> deviations) {

@@ -96,6 +96,25 @@ final class GroupsTest {
   }
 
   @Test
+  void verdictSaysThatAGroupHasVanished() {
+    start();
+    terms.remove("shard.2");
+    until(12);
+
+    assertThat(run.result("groups").reason()).contains("1 group vanished", "shard.2");
+  }
+
+  @Test
+  void declaredGroupMustNotVanish() {
+    start(new Topology.Rule("shard.2", Topology.Rule.MAJORITY, false, List.of()));
+    terms.remove("shard.2");
+    until(12);
+
+    assertThat(liveness().violation().orElseThrow().evidence())
+        .contains("no leader was seen in group shard.2", "no node reports this group any more");
+  }
+
+  @Test
   void leaderThatDropsItsReplicaNeedsASuccessor() {
     start();
     withoutShard1.add("b1");

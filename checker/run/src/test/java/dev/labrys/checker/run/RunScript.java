@@ -171,6 +171,11 @@ public final class RunScript {
 
   /// Records an audit in which the cluster and each node have served a read.
   public void audit() {
+    Map<String, Entry.Polled> last = new HashMap<>();
+    events().entries(Entry.Polled.class).forEach(poll -> last.put(poll.node(), poll));
+    for (String node : events().setup().nodes()) {
+      record(last.getOrDefault(node, new Entry.Polled(node, NodeState.RUNNING, Optional.empty())));
+    }
     phase(Entry.Phase.FINAL_READS);
     audited(AuditStep.CLUSTER, "", 0, 1, 0);
     phase(Entry.Phase.REPLICA_AUDIT);

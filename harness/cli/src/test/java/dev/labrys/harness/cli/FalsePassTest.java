@@ -92,6 +92,47 @@ final class FalsePassTest {
     assertThat(result.out()).as(result.err()).contains("every leadership transfer failed");
   }
 
+  /// The gateway is a store of its own, and never asks a node.
+  @Test
+  void gatewayThatAnswersByItselfDoesNotPass() throws IOException {
+    edit(
+        FILE,
+        "status: false",
+        "gateway: python3 {here}/node.py n1 {listen-host} {listen-port} {here}/log lost");
+    String command = "run %s --faults none --nodes 1 --workload register --time 2s --rate 100";
+
+    CommandLineResult result = CommandLineResult.in(folder, command.formatted(FILE).split(" ", -1));
+
+    assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(4);
+    assertThat(result.out()).contains("a write succeeded while all nodes were paused");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"time.sleep(0.3 * (line == b'status\\n'))", "self.connection.settimeout(0.05)"})
+  void serverWithASlowStatusOrShortIdleConnectionsPasses(String quirk) throws IOException {
+    edit("mystore/node.py", "import sys\n", "import sys\nimport time\n");
+    edit(
+        "mystore/node.py",
+        "    if node != ",
+        "    if request == 'status':\n        return 'ok leader 1 0'\n    if node != ");
+    edit(
+        "mystore/node.py",
+        "            with lock:",
+        "            " + quirk + "\n            with lock:");
+    edit(FILE, "status: false", "status: true");
+    String command =
+        "run %s --faults kill:target=leader,duration=500ms --nodes 1 --workload register --time 8s"
+            + " --rate 200 --clients 2";
+
+    CommandLineResult result = CommandLineResult.in(folder, command.formatted(FILE).split(" ", -1));
+
+    assertThat(result.out())
+        .as(result.err())
+        .doesNotContain("never answered", "there is no leader");
+    assertThat(result.exitCode()).as(result.out()).isZero();
+  }
+
   private void edit(String file, String text, String replacement) throws IOException {
     Path path = folder.resolve(file);
     assertThat(path).content().contains(text);

@@ -285,7 +285,7 @@ final class RealRun {
       recording = Optional.of(recorder);
       recordConfiguration(recorder, version);
       started.linkRemark().map(Entry.Remark::new).ifPresent(recorder::record);
-      stopAtInvalidStatus(recorder);
+      stopAtViolation(recorder);
       boolean expectsEvents = expectsEvents(started, recorder);
       try (RealTimeline timeline = new RealTimeline(origin, bug::set);
           NodeEvents _ = new NodeEvents(context, folder, recorder, expectsEvents);
@@ -348,11 +348,16 @@ final class RealRun {
     return false;
   }
 
-  private void stopAtInvalidStatus(RunRecorder recorder) {
+  private void stopAtViolation(RunRecorder recorder) {
     StatusCheck statuses = new StatusCheck(recorder.events());
     recorder.listen(entry -> {
       statuses.accept(entry);
-      if (statuses.result().flatMap(CheckResult::violation).isPresent()) {
+      boolean isFailure =
+          entry.entry() instanceof Entry.Exited || entry.entry() instanceof Entry.CrashLogged;
+      if (statuses.result().flatMap(CheckResult::violation).isPresent()
+          || (isFailure
+              && context.endsAtViolation()
+              && !CrashCheck.certain(recorder.events()).isEmpty())) {
         context.onViolation();
       }
     });

@@ -24,6 +24,7 @@ import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.simulator.Simulation;
 import dev.labrys.simulator.Trace;
 import dev.labrys.workload.ClientPool;
@@ -104,6 +105,16 @@ public final class Run {
     Driver driver = drivers.of(experiment.cluster());
     driver.check();
     return FaultPlan.check(experiment, driver);
+  }
+
+  /// Returns the names of the faults of an experiment that are not left out on this machine.
+  public static List<String> possibleFaults(Experiment experiment, Drivers drivers)
+      throws IOException {
+    return FaultPlan.of(experiment, drivers.of(experiment.cluster()).capabilities())
+        .selections()
+        .stream()
+        .map(RandomFaults::name)
+        .toList();
   }
 
   /// Sets whether to keep the data of the nodes.

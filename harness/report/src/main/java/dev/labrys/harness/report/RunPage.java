@@ -69,11 +69,32 @@ public record RunPage(RunReport report) {
   }
 
   String headline() {
+    return violation().map(Violation::headline).orElseGet(report.conclusion().reasons()::getFirst);
+  }
+
+  /// Returns the violation that the page is about.
+  Optional<Violation> violation() {
     return Stream.concat(
             report.stories().stream().map(Story::violation), report.violations().stream())
-        .findFirst()
-        .map(Violation::describe)
-        .orElseGet(report.conclusion().reasons()::getFirst);
+        .findFirst();
+  }
+
+  /// Returns the results that have a table of levels, and that either do or don't show the
+  /// [#violation].
+  List<CheckResult.Leveled> levels(boolean isViolation) {
+    return report.checkResults().stream()
+        .flatMap(result ->
+            result instanceof CheckResult.Leveled leveled ? Stream.of(leveled) : Stream.empty())
+        .filter(leveled ->
+            isViolation == (violation().isPresent() && leveled.violation().equals(violation())))
+        .toList();
+  }
+
+  /// Returns whether the operations are the evidence of the [#violation], and so precede the
+  /// charts.
+  boolean leadsWithOperations() {
+    return violation().filter(found -> found.kind().isSafety()).isPresent()
+        && timeline().filter(checked -> checked.status() == Status.INVALID).isPresent();
   }
 
   /// Returns the details of the first violation. A story with steps shows its notes itself.

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /// @param notes further observations, such as the errors that clients got
 /// @param background the settings and tactics of the run, which a terminal omits
 /// @param hints the functions in which the bug may be, the most likely first
+/// @param isWithoutFaults whether no fault was injected before the violation
 public record Story(
     Violation violation,
     String rule,
@@ -26,7 +27,9 @@ public record Story(
     List<String> notes,
     List<String> background,
     List<String> hints,
-    List<String> nodes) {
+    List<String> nodes,
+    boolean isWithoutFaults) {
+
   /// Creates a story whose nodes are named n1, n2 and so on.
   public Story(
       Violation violation,
@@ -37,7 +40,7 @@ public record Story(
       List<String> notes,
       List<String> background,
       List<String> hints) {
-    this(violation, rule, indexes, steps, messages, notes, background, hints, List.of());
+    this(violation, rule, indexes, steps, messages, notes, background, hints, List.of(), false);
   }
 
   public Story {
@@ -199,16 +202,36 @@ public record Story(
         Stream.concat(notes.stream(), added.stream()).toList(),
         background,
         hints,
-        nodes);
+        nodes,
+        isWithoutFaults);
   }
 
   public Story withHints(List<String> functions) {
     return new Story(
-        violation, rule, indexes, steps, messages, notes, background, functions, nodes);
+        violation,
+        rule,
+        indexes,
+        steps,
+        messages,
+        notes,
+        background,
+        functions,
+        nodes,
+        isWithoutFaults);
   }
 
   public Story withNodes(List<String> names) {
-    return new Story(violation, rule, indexes, steps, messages, notes, background, hints, names);
+    return new Story(
+        violation,
+        rule,
+        indexes,
+        steps,
+        messages,
+        notes,
+        background,
+        hints,
+        names,
+        isWithoutFaults);
   }
 
   /// Returns the name of the node with a number, which counts from 1.
@@ -231,6 +254,7 @@ public record Story(
         notes,
         background,
         hints,
-        nodes);
+        nodes,
+        isWithoutFaults);
   }
 }

@@ -17,7 +17,7 @@ record StoryData(JsonGenerator json, JsonArrays arrays) {
 
   private void story(Story story) {
     json.writeStartObject();
-    json.writeStringProperty("title", DisplayText.sentence(story.violation().describe(), LIMIT));
+    json.writeStringProperty("title", DisplayText.sentence(story.violation().headline(), LIMIT));
     json.writeStringProperty("rule", story.rule());
     arrays.numbers("indexes", story.indexes(), Long::longValue);
     texts("nodes", story.nodes());

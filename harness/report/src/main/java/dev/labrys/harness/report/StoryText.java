@@ -7,6 +7,8 @@ import java.util.function.IntFunction;
 
 /// Formats a [Story] for a terminal.
 public final class StoryText {
+  static final String NO_FAULT = "No fault was injected before the violation.";
+
   private static final int LIMIT = 4_000;
   private static final int DETAILS_PER_STEP = 2;
   private static final String INDENT = " ".repeat(19);
@@ -33,8 +35,13 @@ public final class StoryText {
 
   /// Adds the few lines with which a failure ends: the violation, and what led to it.
   public static void summarize(Story story, Layout out) {
-    out.paragraph(Tone.BAD, "  ", DisplayText.sentence(story.violation().describe(), SUMMARY_LIMIT))
+    out.paragraph(Tone.BAD, "  ", DisplayText.sentence(story.violation().headline(), SUMMARY_LIMIT))
+        .paragraph(
+            Tone.NORMAL, "  ", DisplayText.sentence(story.violation().describe(), SUMMARY_LIMIT))
         .blank();
+    if (story.isWithoutFaults()) {
+      out.field("fault", "none was injected before the violation");
+    }
     List<Story.Step> steps = story.withoutContext().steps();
     steps.reversed().stream()
         .filter(step -> step.kind() == Story.Kind.FAULT)
@@ -54,10 +61,14 @@ public final class StoryText {
   }
 
   private Layout format() {
-    out.paragraph(Tone.STRONG, "", DisplayText.sentence(story.violation().describe(), LIMIT));
+    out.paragraph(Tone.STRONG, "", DisplayText.sentence(story.violation().headline(), LIMIT));
+    out.paragraph(Tone.NORMAL, "", DisplayText.sentence(story.violation().describe(), LIMIT));
     story.violation().details().forEach(detail -> out.paragraph(Tone.NORMAL, "    ", detail));
     if (!story.steps().isEmpty()) {
       out.paragraph(Tone.NORMAL, "Rule: ", story.rule());
+    }
+    if (story.isWithoutFaults()) {
+      out.paragraph(Tone.NORMAL, "", NO_FAULT);
     }
     story.hints().forEach(hint -> out.paragraph(Tone.NORMAL, "Hint: ", hint));
     if (!story.steps().isEmpty()) {

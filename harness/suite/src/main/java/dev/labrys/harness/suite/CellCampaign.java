@@ -110,13 +110,18 @@ final class CellCampaign {
         scope = CampaignScope.of(swarm, executor.drivers());
       } else {
         Experiment plan = experiment(mix);
-        Stream<String> skipped =
+        List<String> skipped =
             Run.check(plan, executor.drivers()).stream()
-                .map(text -> cell.label().system() + ": " + text);
+                .map(text -> cell.label().system() + ": " + text)
+                .toList();
         streams.add(PlannedRun.withNewSeeds(List.of(plan), seed, plan.name(), 1).iterator());
 
         scope =
-            CampaignScope.of(executor, Stream.concat(cell.caveats().stream(), skipped).toList());
+            CampaignScope.of(
+                executor, Stream.concat(cell.caveats().stream(), skipped.stream()).toList());
+        if (!skipped.isEmpty() && cell.label().faults().equals(mix.faults())) {
+          scope = scope.withPossibleFaults(Run.possibleFaults(plan, executor.drivers()));
+        }
       }
     }
     return scope;

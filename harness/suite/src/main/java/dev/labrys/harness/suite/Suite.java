@@ -5,6 +5,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.TextFiles;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
@@ -27,7 +28,6 @@ import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.nemesis.liveness.GrayFailure;
 import dev.labrys.workload.Workloads;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,7 +104,7 @@ public record Suite(
   /// @throws InvalidInputException if the file is invalid; the message includes the line number
   /// @throws IOException if it can't be read
   public static Suite read(Path file, Optional<Deployment> deployment) throws IOException {
-    return parse(file.toAbsolutePath().normalize(), Files.readString(file), deployment);
+    return parse(file.toAbsolutePath().normalize(), TextFiles.read(file), deployment);
   }
 
   /// Parses the text of `file`.
@@ -265,11 +265,17 @@ public record Suite(
                     .formatted(target.name(), String.join(", ", skipped)));
     Map<String, Duration> limits =
         target.sourceOf(MAX_OUTAGE, fields).optional(MAX_OUTAGE, Suite::limits).orElse(Map.of());
+    Map<String, String> headings = new HashMap<>();
+    for (Yaml entry : target.sourceOf("faults", fields).items("faults", yaml -> yaml)) {
+      if (entry instanceof Yaml.Mapping(int _, Map<String, Yaml> named)) {
+        named.forEach((name, faults) -> headings.put(YamlFields.text(faults), name));
+      }
+    }
     Set<Cell.Mix> mixes = new LinkedHashSet<>();
     for (String workload : workloads) {
       target
           .sourceOf("faults", fields)
-          .items("faults", yaml -> mixes(workload, yaml, target, limits))
+          .items("faults", yaml -> mixes(workload, unnamed(yaml), target, limits))
           .forEach(mixes::addAll);
     }
     if (mixes.isEmpty()) {
@@ -278,8 +284,24 @@ public record Suite(
     return target.goal().expectsViolation()
         ? List.of(target.cell("any", "expected violation", List.copyOf(mixes), caveats))
         : mixes.stream()
-            .map(mix -> target.cell(mix.workload(), mix.faults(), List.of(mix), caveats))
+            .map(mix ->
+                target.cell(
+                    mix.workload(),
+                    headings.getOrDefault(mix.faults(), mix.faults()),
+                    List.of(mix),
+                    caveats))
             .toList();
+  }
+
+  /// Returns the faults of an entry, which is either `FAULTS` or `NAME: FAULTS`.
+  private static Yaml unnamed(Yaml entry) {
+    if (!(entry instanceof Yaml.Mapping(int _, Map<String, Yaml> named))) {
+      return entry;
+    }
+    if (named.size() != 1) {
+      throw entry.error("expected faults, or one name with its faults, as in 'crashes: kill,stop'");
+    }
+    return named.values().iterator().next();
   }
 
   private static int nodeCount(Yaml yaml) {

@@ -120,7 +120,7 @@ final class SuiteTest {
             "etcd version=3.5.0/1",
             "etcd version=3.5.15/3",
             "nats sync-interval=2m damaged-files=false/3",
-            "ratis version=3.3.0/3",
+            "ratis library=3.3.0/3",
             "zookeeper version=3.9.3 trust-empty-snapshot=true/5");
   }
 

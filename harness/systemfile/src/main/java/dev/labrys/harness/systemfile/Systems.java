@@ -1,6 +1,7 @@
 package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ public final class Systems {
 
   private static SystemUnderTest read(Path file) {
     try {
-      return SystemFileParser.parse(file, Files.readString(file), Optional.empty());
+      return SystemFileParser.parse(file, TextFiles.read(file), Optional.empty());
     } catch (IOException e) {
       throw new InvalidInputException("can't read %s: %s".formatted(file, e), e);
     }

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Checks the operations of a model for linearizability or a weaker level, and classifies a
@@ -41,16 +42,17 @@ public final class ConsistencyCheck {
         .ifPresent(results::add);
     CheckedHistory checked = new CheckedHistory(model, checker.name(), part, checker.check(part));
     ConsistencyCheck consistency = new ConsistencyCheck(history::contactedNode);
+    LostWrites finder = new LostWrites(record, model);
     List<LostWrite> lost =
-        checked.verdict() instanceof Verdict.Valid
-            ? List.of()
-            : new LostWrites(record, model).inHistory();
+        checked.verdict() instanceof Verdict.Valid ? List.of() : finder.inHistory();
+    UnaryOperator<LostWrite> earliest = loss -> finder.atFirstRead(loss, false);
     if (checked.verdict() instanceof Verdict.Invalid invalid) {
-      results.addAll(consistency.violations(checked, invalid, lost));
+      results.addAll(consistency.violations(checked, invalid, lost, earliest));
     } else {
       // A lost write needs no search, so it is proven even if the search gave up.
       lost.stream()
           .limit(1)
+          .map(earliest)
           .forEach(write -> results.add(consistency.result(checker.name(), write)));
       results.add(new CheckResult.Checked(checked, Optional.empty()));
     }
@@ -67,9 +69,12 @@ public final class ConsistencyCheck {
         model.equals("register") ? checker.checkRegisters(part) : checker.checkLists(part);
     String property = verdict.required() + " " + model;
     ConsistencyCheck consistency = new ConsistencyCheck(record.history()::contactedNode);
+    LostWrites finder = new LostWrites(record, model);
     return Stream.concat(
-            new LostWrites(record, model)
-                .inHistory().stream().limit(1).map(lost -> consistency.result(property, lost)),
+            finder.inHistory().stream()
+                .limit(1)
+                .map(lost -> finder.atFirstRead(lost, level.permitsStaleReads()))
+                .map(lost -> consistency.result(property, lost)),
             Stream.of(
                 new CheckResult.Leveled(
                     property,
@@ -97,11 +102,17 @@ public final class ConsistencyCheck {
   /// Classifies a counterexample. The checker stops at the first contradiction, so a lost write
   /// elsewhere in the history is reported as a second check result.
   private List<CheckResult> violations(
-      CheckedHistory checked, Verdict.Invalid invalid, List<LostWrite> lost) {
+      CheckedHistory checked,
+      Verdict.Invalid invalid,
+      List<LostWrite> lost,
+      UnaryOperator<LostWrite> earliest) {
     String property = checked.checker();
     Verdict.Counterexample counterexample = invalid.counterexample();
     Optional<LostWrite> cause =
-        lost.stream().filter(write -> write.explains(counterexample.culprit())).findFirst();
+        lost.stream()
+            .filter(write -> write.explains(counterexample.culprit()))
+            .findFirst()
+            .map(earliest);
     Violation violation =
         cause
             .map(write -> violation(property, write, counterexample.culprit().returnTime()))
@@ -126,14 +137,16 @@ public final class ConsistencyCheck {
     if (lost.isEmpty() || violation.kind() == Violation.Kind.LOST_WRITE) {
       return List.of(judged);
     }
-    return List.of(result(property, lost.getFirst()), judged);
+    return List.of(result(property, earliest.apply(lost.getFirst())), judged);
   }
 
   private CheckResult result(String property, LostWrite lost) {
     return new CheckResult.Violated(
         property,
-        violation(property, lost, lost.read().returnTime()),
-        List.of(lost.write(), lost.read()));
+        violation(property, lost, lost.read().operation().returnTime()),
+        List.of(lost.write(), lost.read().operation()),
+        lost.clauses(),
+        Optional.empty());
   }
 
   private Violation violation(String property, LostWrite lost, long nanos) {

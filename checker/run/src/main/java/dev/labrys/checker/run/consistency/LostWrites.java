@@ -121,6 +121,32 @@ public final class LostWrites {
         .toList();
   }
 
+  /// Returns a loss with the earliest read that shows it.
+  ///
+  /// @param mayBeStale whether a read may lag, so that it shows a loss only if it has a later write
+  LostWrite atFirstRead(LostWrite loss, boolean mayBeStale) {
+    Operation last = loss.read().operation();
+    List<Access> later =
+        writesByObject.getOrDefault(loss.lost().object(), List.of()).stream()
+            .filter(loss.lost()::precedes)
+            .toList();
+    return operations.stream()
+        .filter(each ->
+            each.isOk() && loss.replica().isEmpty() && each.function().equals(last.function()))
+        .filter(each -> each.function().equals("txn") || each.input().equals(last.input()))
+        .flatMap(this::steps)
+        .filter(read ->
+            !read.isWrite()
+                && read.object().equals(loss.lost().object())
+                && loss.lost().precedes(read))
+        .sorted(Comparator.comparingInt(read -> read.operation().returnPosition()))
+        .filter(read -> !mayBeStale || missingElements(later, List.of(read)).count() < later.size())
+        .filter(read -> missing(List.of(read)).anyMatch(loss.lost()::equals))
+        .findFirst()
+        .map(read -> new LostWrite(loss.lost(), read, ""))
+        .orElse(loss);
+  }
+
   private Stream<LostWrite> inCluster() {
     long fromNanos = record.events().start(Entry.Phase.FINAL_READS).orElse(Operation.NEVER_TIME);
     return find("", operations.stream().filter(each -> each.callTime() >= fromNanos));

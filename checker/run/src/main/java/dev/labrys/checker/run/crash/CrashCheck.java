@@ -254,7 +254,7 @@ public final class CrashCheck {
 
   private CheckResult classifyLine(Timed<Entry.CrashLogged> logged) {
     String node = logged.entry().node();
-    String evidence = "%s logged a crash: %s".formatted(node, logged.entry().line());
+    String evidence = "%s logged a crash: %s".formatted(node, toSingleLine(logged.entry().line()));
 
     return CrashPatterns.isShortage(logged.entry().line())
         ? shortage(node, logged.nanos(), evidence)

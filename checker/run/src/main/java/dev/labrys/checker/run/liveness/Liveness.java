@@ -279,8 +279,15 @@ public final class Liveness {
           kind.property,
           new CheckResult.Violated(
               CHECKER,
-              new Violation(kind.property, kind.violation, List.of(), proof.toNanos(), evidence)
-                  .since(debt.fromNanos)));
+              new Violation(
+                  kind.property,
+                  kind.violation,
+                  List.of(),
+                  debt.fromNanos,
+                  proof.toNanos(),
+                  evidence,
+                  "",
+                  debt.obligation.headline())));
     }
   }
 

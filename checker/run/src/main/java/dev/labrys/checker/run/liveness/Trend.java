@@ -31,6 +31,9 @@ public record Trend(String subject, String remark) {
   private static final int SLOWDOWN = 10;
   private static final long MIN_SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /// The time in which a new process fills its heap and its caches.
+  private static final long WARM_UP_NANOS = TimeUnit.MINUTES.toNanos(1);
+
   private record Sample(long nanos, long amount) {}
 
   /// Returns at most one trend for each subject.
@@ -60,7 +63,9 @@ public record Trend(String subject, String remark) {
   }
 
   private static List<Sample> series(Resource resource, List<Timed<Entry.ResourcesUsed>> samples) {
+    long fromNanos = samples.getFirst().nanos() + (resource == Resource.MEMORY ? WARM_UP_NANOS : 0);
     return samples.stream()
+        .filter(sample -> sample.nanos() >= fromNanos)
         .flatMap(sample ->
             Stream.ofNullable(sample.entry().amounts().get(resource))
                 .map(amount -> new Sample(sample.nanos(), amount)))

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -187,7 +188,10 @@ final class MembershipInvariants {
                               ? ""
                               : " according to %s in an earlier election; either may be wrong"
                                   .formatted(other)),
-                  node)
+                  Stream.of(node, other)
+                      .filter(Objects::nonNull)
+                      .distinct()
+                      .toArray(NodeView[]::new))
               .about(entry.index()));
     }
   }

@@ -36,7 +36,23 @@ final class LevelsOfRunsTest {
     assertThat(kinds(run)).containsExactly(Violation.Kind.LOST_WRITE);
     assertThat(CheckResult.violations(run.check().checkResults()).getFirst().evidence())
         .startsWith("a transaction's write of 1 to key 0 was acknowledged")
-        .endsWith("no final read reflects it (the last returned [2])");
+        .endsWith("does not reflect it, and neither does any final read");
+  }
+
+  /// The first read may be stale, but the second has an append that began after the lost one.
+  @Test
+  void lostAppendIsProvenByTheFirstReadThatCannotMerelyBeStale() {
+    RunScript run = appends(Level.SNAPSHOT_ISOLATION);
+    read(run);
+    read(run.after(1), Value.of(2));
+    long secondReadNanos = run.nanos();
+    run.after(5).phase(Entry.Phase.FINAL_READS);
+    read(run, Value.of(2));
+
+    assertThat(CheckResult.violations(run.check().checkResults()))
+        .singleElement()
+        .extracting(Violation::timeNanos)
+        .isEqualTo(secondReadNanos);
   }
 
   @ParameterizedTest

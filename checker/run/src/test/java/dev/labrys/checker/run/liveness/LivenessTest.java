@@ -532,6 +532,55 @@ final class LivenessTest {
     assertThat(Trend.of(run.recorder().toRecord())).hasSize(remarks);
   }
 
+  @ParameterizedTest
+  @CsvSource({"30, 0", "300, 1"})
+  void memoryGrowsOnlyAfterTheWarmUp(int seconds, int remarks) {
+    until(
+        seconds,
+        () ->
+            run.record(
+                new Entry.ResourcesUsed(
+                    "n1", 7, new TreeMap<>(Map.of(Resource.MEMORY, run.nanos() / 100)))));
+
+    assertThat(Trend.of(run.recorder().toRecord())).hasSize(remarks);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, INVALID", "false, VALID"})
+  void replicaMustKeepReportingItsIndexIfFollowersHaveOne(
+      boolean followersHaveOne, Status expected) {
+    run.status("n2", new NodeStatus(true, 1, 5));
+    run.status("n3", new NodeStatus(false, 1, followersHaveOne ? 5 : -1));
+    run.after(0.1);
+    until(
+        9,
+        () -> {
+          serve();
+          run.status("n1", new NodeStatus(true, 2, 6));
+          run.follower("n2", 2);
+          run.status("n3", new NodeStatus(false, 2, followersHaveOne ? 6 : -1));
+        });
+
+    assertThat(result().status()).isEqualTo(expected);
+  }
+
+  @Test
+  void clusterThatNeverServedIsInconclusive() {
+    run = new RunScript();
+    until(
+        9,
+        () ->
+            request(
+                "write",
+                "n1",
+                0,
+                Outcome.failed(),
+                Map.of(RunHistory.ERROR, Value.of("no such table"))));
+
+    assertThat(verdict(Status.INCONCLUSIVE))
+        .isEqualTo("the cluster never served a request; 90 of 90 ended with: no such table");
+  }
+
   private void useDescriptors(long process, long count) {
     run.record(
         new Entry.ResourcesUsed("n1", process, new TreeMap<>(Map.of(Resource.DESCRIPTORS, count))));

@@ -43,6 +43,27 @@ final class ExaminationTest {
   }
 
   @Test
+  void passSaysWhichRulesHadNothingToExamine() {
+    RunScript run =
+        RunScript.checkedBy(
+            Map.of(
+                "own",
+                review -> {
+                  AT_MOST_FIVE.examine(review);
+                  review
+                      .successes("scan")
+                      .forEach(scan -> review.report(SMALL, new Clue(scan, "")));
+                }));
+    run.clients().invoke(1, "read", Value.nil(), Value.nil());
+    run.clients().ok(1, Value.of(1));
+
+    assertThat(run.results("own"))
+        .extracting(CheckResult::label)
+        .containsExactly("valid", "unchecked");
+    assertThat(run.results("own").getLast().reason()).endsWith("successful 'scan' operations");
+  }
+
+  @Test
   void checkThatThrowsIsBlamed() {
     CheckResult result =
         examine(

@@ -20,7 +20,6 @@ import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.history.record.Topology;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -55,11 +54,7 @@ public final class ClusterCheck {
     if (Files.isDirectory(terminal.path(name))) {
       throw CommandFailure.usage(name + " is a directory; expected a cluster file");
     }
-    try {
-      return ClusterPlan.of(Pods.withNodes(ClusterFile.read(terminal.path(name))), Settings.NONE);
-    } catch (CharacterCodingException e) {
-      throw CommandFailure.usage(name + " is not UTF-8 text");
-    }
+    return ClusterPlan.of(Pods.withNodes(ClusterFile.read(terminal.path(name))), Settings.NONE);
   }
 
   /// Prints the state of each node, and the faults that can be injected.

@@ -1,13 +1,13 @@
 package dev.labrys.harness.cli.run;
 
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.TextFiles;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -30,7 +30,7 @@ final class KnownOptions {
     List<KnownFinding> known = new ArrayList<>();
     for (String file : ignored.stream().filter(KnownOptions::isFile).toList()) {
       try {
-        YamlFields fields = YamlFields.of(YamlReader.read(Files.readString(terminal.path(file))));
+        YamlFields fields = YamlFields.of(YamlReader.read(TextFiles.read(terminal.path(file))));
         known.addAll(fields.items("known", KnownFinding::parse));
         if (known.isEmpty()) {
           terminal.warn("labrys: %s lists no findings under 'known'%n".formatted(file));

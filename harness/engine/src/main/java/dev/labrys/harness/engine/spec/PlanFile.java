@@ -1,9 +1,9 @@
 package dev.labrys.harness.engine.spec;
 
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.TextFiles;
 import dev.labrys.nemesis.Plan;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,10 +23,6 @@ public final class PlanFile {
     if (Files.exists(file) && (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES)) {
       throw new InvalidInputException(name + " is not a file, or is too large for a plan");
     }
-    try {
-      return Plan.parse(Files.readString(file), election);
-    } catch (CharacterCodingException e) {
-      throw new InvalidInputException(name + " is not UTF-8 text", e);
-    }
+    return Plan.parse(TextFiles.read(file), election);
   }
 }

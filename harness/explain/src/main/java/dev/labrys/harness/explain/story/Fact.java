@@ -24,7 +24,7 @@ sealed interface Fact {
   ///
   /// @param moment null if only the harness has observed it
   /// @param others the nodes that the same fault has stopped
-  /// @param unsyncedNanos the time of its first write that no sync has covered
+  /// @param unsyncedNanos the age of its first write that no sync has covered
   /// @param fileOperation the one that has triggered the crash
   record Stop(
       String node,
@@ -48,14 +48,14 @@ sealed interface Fact {
 
   /// A fault has begun or ended.
   ///
-  /// @param otherEndNanos its end or its beginning, if the story covers that time
+  /// @param endNanos the end of a fault that begins, if the story covers that time
   record FaultChange(
       RecordedFault recorded,
       Fault fault,
       boolean isHealing,
       long nanos,
       Effect effect,
-      OptionalLong otherEndNanos)
+      OptionalLong endNanos)
       implements Fact {
     enum Effect {
       USUAL,

@@ -147,6 +147,13 @@ final class FactSelector {
       }
       addOrigin(operations.getLast(), all.subList(0, all.size() - operations.size()));
       addFailedWrite(operations);
+      if (violation.kind() == Violation.Kind.STALE_READ) {
+        // A read is usually stale because its node has missed this election.
+        execution.moments().reversed().stream()
+            .filter(Moment::isElected)
+            .findFirst()
+            .ifPresent(election -> slice.add(election, Line.PROOF));
+      }
       facts
           .lostWrite()
           .filter(write -> !operations.contains(write))
@@ -263,11 +270,13 @@ final class FactSelector {
           kinds.put(moment, Story.Kind.REPEATED);
           remark(moment, new Fact.Repetition(alike, StuckCycle.isUnchanging(alike)));
         });
-    cycle.gaps().stream()
+    // Real nodes report only some of their messages, so the absence of one shows nothing.
+    List<StuckCycle.Gap> gaps = execution.has(Feature.UNORDERED) ? List.of() : cycle.gaps();
+    gaps.stream()
         .filter(gap -> gap.kind() == StuckCycle.Gap.Kind.NONE_SENT)
         .forEach(gap -> addSilence(gap.from()));
-    if (!cycle.gaps().isEmpty()) {
-      notes.add(new Fact.Silence(fromNanos, cycle.gaps()));
+    if (!gaps.isEmpty()) {
+      notes.add(new Fact.Silence(fromNanos, gaps));
     }
     execution
         .until(execution.moments().getLast())
@@ -428,7 +437,7 @@ final class FactSelector {
     }
   }
 
-  /// A failed restart is certain only long after that.
+  /// Adds the first exit of a node that fails to restart, which is proven only by later ones.
   private void addFirstExit() {
     facts.events().all(Entry.Exited.class).stream()
         .filter(exit ->
@@ -473,11 +482,14 @@ final class FactSelector {
     for (int i = 0; i < terms.size(); i++) {
       RunReport.LeaderTerm term = terms.get(i);
       boolean isCurrent = i + 2 >= terms.size() || terms.get(i + 1).interval().fromNanos() >= from;
+      int rank = isCurrent ? Line.RELATED : Line.REMOTE;
       Fact leader = new Fact.Leader(term.node(), term.term());
       if (seen.add(leader)) {
         lines.add(
             new Line(
-                isCurrent ? Line.RELATED : Line.REMOTE,
+                i == terms.size() - 1 && violation.kind() == Violation.Kind.STALE_READ
+                    ? Line.PROOF
+                    : rank,
                 term.interval().fromNanos(),
                 facts.number(term.node()),
                 Story.Kind.EVENT,
@@ -514,7 +526,7 @@ final class FactSelector {
           .limit(MAX_COMPLAINTS)
           .forEach(notes::add);
     } else if (execution.has(Feature.PROCESS)
-        && Set.of(Violation.Kind.CRASH, Violation.Kind.FAILED_RESTART).contains(violation.kind())) {
+        && violation.kind() == Violation.Kind.FAILED_RESTART) {
       facts
           .complaints(
               violation.nodes()::contains,

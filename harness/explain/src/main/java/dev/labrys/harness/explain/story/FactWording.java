@@ -42,8 +42,7 @@ record FactWording(int nodes, boolean knowsRoles) {
       case Fact.Loss(int node, String changes) ->
           "The power loss of n%d has undone %s.".formatted(node, shorten(changes));
       case Fact.Proven(Violation violation) ->
-          (violation.kind() == Violation.Kind.INVARIANT ? "%s is violated." : "Violation: %s.")
-              .formatted(violation.title());
+          "The violation is certain: %s.".formatted(violation.headline());
       case Fact.Logged(String node, String line, int count, long from) ->
           "%s logs: %s%s"
               .formatted(
@@ -103,7 +102,8 @@ record FactWording(int nodes, boolean knowsRoles) {
     String writes =
         stop.unsyncedNanos().isEmpty()
             ? ""
-            : "; its first unsynced write is from " + time(stop.unsyncedNanos().getAsLong());
+            : "; it has not synced a write from %s earlier"
+                .formatted(time(stop.unsyncedNanos().getAsLong()));
     return "%s %s%s%s."
         .formatted(
             stop.node(),
@@ -142,15 +142,18 @@ record FactWording(int nodes, boolean knowsRoles) {
           case Outcome.Failed _ -> "fails";
           case Outcome.Unknown _ -> "has an unknown outcome";
         };
-    return "Client %d: %s%s, called at %s, %s."
+    return "Client %d: %s%s %s%s."
         .formatted(
             operation.process(),
             operation.function(),
             operation.input().isNil() || call.clause().isPresent()
                 ? ""
                 : " " + operation.input().brief(),
-            time(operation.callTime()),
-            call.clause().orElse(call.isPending() ? "is pending" : outcome));
+            call.clause().orElse(call.isPending() ? "is called, and remains pending" : outcome),
+            call.isPending()
+                ? ""
+                : ", %s after its call"
+                    .formatted(time(operation.returnTime() - operation.callTime())));
   }
 
   private static String repetition(Fact.Repetition repetition) {
@@ -201,28 +204,23 @@ record FactWording(int nodes, boolean knowsRoles) {
               .map(Invariant::rule)
               .orElse("This check is not one of the invariants in the Raft paper.");
       case LOST_WRITE -> Rule.LOST_WRITE.statement();
-      case DIVERGED_REPLICA ->
-          "All replicas apply the same commands, and so reach the same state (Raft paper, §2).";
+      case DIVERGED_REPLICA -> "All replicas apply the same commands, and so reach the same state.";
       case ABORTED_READ -> Rule.ABORTED_READ.statement();
       case STALE_READ -> Rule.STALE_READ.statement();
       case INCONSISTENT_HISTORY -> Rule.INCONSISTENT_HISTORY.statement();
       case CORRUPT_VALUE -> "A key has only values that a client has written to it.";
       case GUARANTEE -> "The workload defines this guarantee.";
-      case FAILED_RESTART ->
-          "A node that has stopped recovers from its stable storage (Raft paper, §2).";
+      case FAILED_RESTART -> "A node that has stopped recovers from its stable storage.";
       case CRASH ->
-          "A node keeps running when messages are lost, late or duplicated, and when others fail"
-              + " (Raft paper, §2).";
+          "A node keeps running when messages are lost, late or duplicated, and when others fail.";
       case LIVELOCK -> "Each request or timeout causes a bounded number of messages and timers.";
       case HANG -> "A node handles each input in bounded time.";
       case RESOURCE_EXHAUSTION -> "A node releases the resources that it no longer needs.";
       case NO_RECOVERY, FAILED_ADMIN_OPERATION ->
-          "A cluster is available whenever a majority is running and connected (Raft paper, §2).";
+          "A cluster is available whenever a majority is running and connected.";
       case UNANSWERED_REQUEST -> "This system declares that a running node answers every request.";
-      case UNSTABLE_LEADERSHIP -> "A leader's heartbeats prevent new elections (Raft paper, §5.2).";
-      case STUCK_REPLICA ->
-          "All nodes come to store, commit and apply the leader's entries (Raft paper, §5.3 and"
-              + " §8).";
+      case UNSTABLE_LEADERSHIP -> "A leader's heartbeats prevent new elections.";
+      case STUCK_REPLICA -> "A healthy node catches up with its leader.";
     };
   }
 

@@ -185,7 +185,7 @@ record Facts(
         crash,
         crash.isPanic ? Fact.Stop.Cause.PANIC : faults.causeOfStop(node, nanos),
         others,
-        crash.writes.stream().mapToLong(write -> write.nanos - originNanos()).min(),
+        crash.writes.stream().mapToLong(write -> crash.nanos - write.nanos).max(),
         fileOperation(node, nanos));
   }
 

@@ -35,8 +35,10 @@ public record FaultSentences(int size) {
           case STAGGERED ->
               named(
                   change.fault(),
-                  "reaches the last node, after it began at %s"
-                      .formatted(FactWording.time(change.recorded().startNanos())),
+                  "reaches the last node, %s after it began"
+                      .formatted(
+                          FactWording.time(
+                              change.recorded().activeNanos() - change.recorded().startNanos())),
                   "ends");
           case MASKED ->
               named(
@@ -52,15 +54,12 @@ public record FaultSentences(int size) {
         && Faults.onlyStopsProcess(fault)
         && fault.healedNanos() != RecordedFault.NEVER
         && fault.healedNanos() - change.nanos() > Faults.MAX_INJECTION_NANOS) {
-      text += " That takes until %s.".formatted(FactWording.time(fault.healedNanos()));
+      text += " That takes %s.".formatted(FactWording.time(fault.healedNanos() - change.nanos()));
     }
-    return change.otherEndNanos().isEmpty()
+    return change.isHealing() || change.endNanos().isEmpty()
         ? text
-        : "%s (%s %s.)"
-            .formatted(
-                text,
-                change.isHealing() ? "The fault began at" : "Until",
-                FactWording.time(change.otherEndNanos().getAsLong()));
+        : "%s That lasts for %s."
+            .formatted(text, FactWording.time(change.endNanos().getAsLong() - change.nanos()));
   }
 
   private static Fault.Phrases phrases(RecordedFault recorded, Fault fault) {

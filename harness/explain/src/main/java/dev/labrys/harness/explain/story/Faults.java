@@ -20,7 +20,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The faults of a run, as facts.
+/// Converts the faults of a run to [Fact]s.
 final class Faults {
   /// How long an injection may take and still count as one step for all its nodes.
   static final long MAX_INJECTION_NANOS = 1_000_000_000;
@@ -78,7 +78,7 @@ final class Faults {
                 true,
                 end,
                 isJoin ? Effect.JOINING : effect(recorded, true, end),
-                OptionalLong.of(recorded.startNanos())));
+                OptionalLong.empty()));
       }
     });
     return changes;
@@ -129,6 +129,12 @@ final class Faults {
     return fault.has(FaultEffect.STOPS_PROCESS)
         && !fault.has(
             FaultEffect.CORRUPTS_DATA, FaultEffect.LOSES_DURABLE_DATA, FaultEffect.CHANGES_VERSION);
+  }
+
+  /// Returns whether any fault, or an error of an adapter, was injected by `nanos`.
+  boolean hasBegunBy(long nanos) {
+    return faults.keySet().stream().anyMatch(fault -> fault.startNanos() <= nanos)
+        || events.all(Entry.ErrorInjected.class).stream().anyMatch(error -> error.nanos() <= nanos);
   }
 
   /// Returns all tactics that began before `nanos`.

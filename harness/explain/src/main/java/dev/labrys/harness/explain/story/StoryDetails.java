@@ -129,7 +129,9 @@ final class StoryDetails {
         messages,
         notes(Predicate.not(StoryDetails::isBackground)),
         notes(StoryDetails::isBackground),
-        List.of());
+        List.of(),
+        List.of(),
+        !facts.faults().hasBegunBy(facts.violation().timeNanos()));
   }
 
   private List<String> notes(Predicate<Fact> filter) {
@@ -225,7 +227,8 @@ final class StoryDetails {
     boolean isAfterItsTime =
         line.kind() == Story.Kind.VIOLATION
             || line.kind() == Story.Kind.OUTPUT
-            // Without steps of the nodes, a fault also stands for their stops and starts.
+            // If the story has no steps of the nodes, the line of a fault also covers the stops and
+            // starts at that instant, and so follows them.
             || (!facts.hasSteps() && slice.ranks().isEmpty());
     long nanos = originNanos + line.nanos() + (isAfterItsTime ? 1 : 0);
     int low = 0;

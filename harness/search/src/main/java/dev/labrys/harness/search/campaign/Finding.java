@@ -88,10 +88,11 @@ public record Finding(
     Optional<KnownFinding> known = accepted.match(violation, circumstances);
     Triage.Attribution attribution = known.isPresent() ? Triage.Attribution.NONE : triage.get();
     Optional<String> cause = attribution.cause();
-    // A missing sync has many symptoms, and would hide other causes of them.
+    // A missing sync has many symptoms, and would hide other causes of them. A crash has its place.
     boolean hasLostChanges =
-        events.all(Entry.ChangesLost.class).stream()
-            .anyMatch(loss -> loss.nanos() <= violation.timeNanos());
+        violation.kind() != Violation.Kind.CRASH
+            && events.all(Entry.ChangesLost.class).stream()
+                .anyMatch(loss -> loss.nanos() <= violation.timeNanos());
     Optional<String> fileSystem =
         hasLostChanges
             ? Optional.ofNullable(circumstances.settings().get(SimulatedSystem.FILE_SYSTEM_SETTING))

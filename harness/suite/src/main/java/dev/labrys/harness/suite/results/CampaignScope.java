@@ -27,13 +27,24 @@ import java.util.stream.Stream;
 /// @param variedSettings the settings that are drawn from several values
 /// @param caveats further limits of the verdict
 /// @param placeholder a warning, if the system still has the code of its template
+/// @param possibleFaults the requested faults that remain, if some are left out
 public record CampaignScope(
     Deployment deployment,
     List<Row> scenarios,
     List<Row> situations,
     List<String> variedSettings,
     List<String> caveats,
-    Optional<String> placeholder) {
+    Optional<String> placeholder,
+    Optional<String> possibleFaults) {
+  public CampaignScope(
+      Deployment deployment,
+      List<Row> scenarios,
+      List<Row> situations,
+      List<String> variedSettings,
+      List<String> caveats,
+      Optional<String> placeholder) {
+    this(deployment, scenarios, situations, variedSettings, caveats, placeholder, Optional.empty());
+  }
 
   /// A scenario or a situation.
   public record Row(String name, String description, String need) {}
@@ -123,5 +134,16 @@ public record CampaignScope(
     cluster.sources().values().forEach(path -> monitor.log("testing " + monitor.displayPath(path)));
     describePlaceholder(cluster).ifPresent(monitor::log);
     describeRejectedPatches(cluster, drivers).forEach(monitor::log);
+  }
+
+  public CampaignScope withPossibleFaults(List<String> names) {
+    return new CampaignScope(
+        deployment,
+        scenarios,
+        situations,
+        variedSettings,
+        caveats,
+        placeholder,
+        Optional.of(String.join(",", names)));
   }
 }

@@ -91,8 +91,7 @@ record NightTables(Nights.Stored tonight, Nights earlier) {
 
   private Table matrix(String name, List<Part> parts) {
     List<String> columns =
-        Stream.concat(
-                Stream.of("Workload"), parts.stream().map(part -> part.label().faults()).distinct())
+        Stream.concat(Stream.of("Workload"), parts.stream().map(NightTables::heading).distinct())
             .toList();
     Map<String, List<Cell>> rows = new LinkedHashMap<>();
     for (Part part : parts) {
@@ -101,7 +100,7 @@ record NightTables(Nights.Stored tonight, Nights earlier) {
               part.label().workload(),
               _ -> new ArrayList<>(Collections.nCopies(columns.size(), new Text(""))));
       row.set(0, new Text(part.label().workload()));
-      row.set(columns.indexOf(part.label().faults()), badge(part, effort(part.tally())));
+      row.set(columns.indexOf(heading(part)), badge(part, effort(part.tally())));
     }
     String place =
         switch (parts.getFirst().scope().deployment()) {
@@ -117,6 +116,10 @@ record NightTables(Nights.Stored tonight, Nights earlier) {
             .formatted(place),
         columns,
         List.copyOf(rows.values()));
+  }
+
+  private static String heading(Part part) {
+    return part.scope().possibleFaults().orElse(part.label().faults());
   }
 
   private static String effort(Tally tally) {

@@ -187,8 +187,9 @@ public record Nights(List<Stored> all) {
       if (!passed.isEmpty() && !version(failed).isEmpty()) {
         sentences.add(
             passed.equals(version(failed))
-                ? "The same version, %s, passed on %s.".formatted(passed, date(night))
-                : "It appeared between %s, which passed on %s, and %s."
+                ? "This combination passed with the same version, %s, on %s."
+                    .formatted(passed, date(night))
+                : "It appeared between %s, with which this combination passed on %s, and %s."
                     .formatted(passed, date(night), version(failed)));
         break;
       }
@@ -228,6 +229,8 @@ public record Nights(List<Stored> all) {
   }
 
   private static String version(Part part) {
-    return String.join(" and ", part.tally().statistics().versions());
+    // Like Docker, this shows twelve digits of a digest.
+    return String.join(" and ", part.tally().statistics().versions())
+        .replaceAll("\\b(\\p{XDigit}{12})\\p{XDigit}{52}\\b", "$1");
   }
 }

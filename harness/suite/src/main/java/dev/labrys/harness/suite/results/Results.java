@@ -37,7 +37,7 @@ public record Results(
     List<Part> parts) {
   public static final String FILE = "summary.json";
 
-  private static final int VERSION = 7;
+  private static final int VERSION = 8;
 
   public Results {
     if (parts.isEmpty() || night.isPresent() != (origin.kind() == Origin.Kind.SUITE)) {

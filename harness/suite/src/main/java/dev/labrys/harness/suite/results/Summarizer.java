@@ -4,7 +4,6 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.checker.run.excuse.Continuation;
-import dev.labrys.checker.run.liveness.Trend;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.host.ShellWords;
@@ -19,6 +18,7 @@ import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.Goal;
 import dev.labrys.harness.search.campaign.RunCategory;
+import dev.labrys.harness.search.campaign.Statistics;
 import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.campaign.Undecided;
 import dev.labrys.harness.systemfile.Systems;
@@ -28,6 +28,7 @@ import dev.labrys.simulator.api.SimulatedSystem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -93,14 +94,15 @@ public record Summarizer(
     findings.stream()
         .collect(Collectors.groupingBy(Summary.Item::novelty, TreeMap::new, Collectors.counting()))
         .forEach((novelty, count) -> counts.add(count + " " + novelty));
-    return "%s%s; %d of %s valid"
+    return "%s%s; %d of %s valid%s"
         .formatted(
             earlier.differFrom(results)
                 ? ""
                 : "nothing new since %s; ".formatted(Nights.date(earlier.results().getLast())),
             counts,
-            results.parts().stream().filter(part -> part.verdict().passes()).count(),
-            CheckResult.count(results.parts().size(), "combination"));
+            results.tests().stream().filter(part -> part.verdict().passes()).count(),
+            CheckResult.count(results.tests().size(), "combination"),
+            expectedViolations());
   }
 
   private List<String> notes(CampaignOutcome verdict) {
@@ -150,12 +152,25 @@ public record Summarizer(
     }
     if (results.night().isPresent()) {
       notes.addAll(unexpected());
-      notes.add(canaries());
-      Optional.of(Nights.versions(results))
-          .filter(text -> !text.isEmpty())
-          .ifPresent(text -> notes.add("tested " + text));
+      if (results.parts().stream().noneMatch(part -> part.goal().kind() == Goal.Kind.CANARY)) {
+        notes.add(
+            "no canary (an unsafe configuration under 'verify', which must be detected) was run");
+      }
     }
-    results.tests().forEach(part -> addNotes(part, total.statistics().trends(), notes));
+    for (Part part : results.tests()) {
+      part.scope().placeholder().ifPresent(notes::addFirst);
+      notes.addAll(part.scope().caveats());
+      if (results.night().isEmpty()) {
+        notes.addAll(MilestoneNotes.of(part.scope(), part.tally().statistics().coverage()));
+        crashPoints(part).ifPresent(notes::add);
+      }
+    }
+    results.tests().stream()
+        .collect(
+            Collectors.groupingBy(
+                part -> part.label().system(), LinkedHashMap::new, Collectors.toList()))
+        .forEach((system, parts) ->
+            addNotes(results.night().isPresent() ? system + ": " : "", parts, notes));
     return notes.stream().distinct().toList();
   }
 
@@ -163,9 +178,7 @@ public record Summarizer(
     return "the host was overloaded in %s, and liveness was not judged while it stalled; %s"
         .formatted(
             CheckResult.count(runs, "valid run"),
-            results.origin().kind() == Origin.Kind.HUNT
-                ? "try a lower --parallel, or a machine with less other work"
-                : "try a machine with less other work");
+            "try fewer runs at a time, or a machine with less other work");
   }
 
   /// Explains the common reasons for inconclusive runs in a pass, and names the saved examples.
@@ -182,39 +195,30 @@ public record Summarizer(
     return notes;
   }
 
-  /// @param examples one trend for each subject, which precede all other notes
-  private void addNotes(Part part, List<Trend> examples, List<String> notes) {
-    String prefix = results.night().isPresent() ? part.label() + ": " : "";
-    notes.addAll(part.scope().caveats());
-    MilestoneNotes.of(part.scope(), part.tally().statistics().coverage())
-        .forEach(note -> notes.add(prefix + note));
-    crashPoints(part).ifPresent(note -> notes.add(prefix + note));
-    skippedFaults(part).ifPresent(note -> notes.add(prefix + note));
-    part.tally()
-        .statistics()
+  /// Adds the notes about one system, each once for all its combinations.
+  private static void addNotes(String prefix, List<Part> parts, List<String> notes) {
+    Statistics statistics =
+        parts.stream().map(Part::tally).reduce(Tally.EMPTY, Tally::plus).statistics();
+    statistics
         .trends()
-        .forEach(trend ->
-            notes.add(
-                examples.contains(trend) ? 0 : notes.size(),
-                prefix + "in at least one run, " + trend.remark()));
-    part.scope().placeholder().ifPresent(notes::addFirst);
-    long partlyAudited = part.tally().statistics().partlyAuditedRuns();
-    if (partlyAudited > 0) {
+        .forEach(trend -> notes.addFirst(prefix + "in at least one run, " + trend.remark()));
+    if (parts.getFirst().scope().deployment() == Deployment.RUNNING) {
+      skippedFaults(statistics.coverage()).ifPresent(note -> notes.add(prefix + note));
+    }
+    if (statistics.partlyAuditedRuns() > 0) {
       notes.add(
           "%s%s did not audit every replica, so data that only one node has lost may be missed; see docs/reference/checks.md#audit"
-              .formatted(prefix, CheckResult.count(partlyAudited, "valid run")));
+              .formatted(prefix, CheckResult.count(statistics.partlyAuditedRuns(), "valid run")));
     }
   }
 
   /// Reports a plan that does not fit an existing cluster, which skips the faults that would
   /// endanger its majority.
-  private static Optional<String> skippedFaults(Part part) {
-    Coverage coverage = part.tally().statistics().coverage();
+  private static Optional<String> skippedFaults(Coverage coverage) {
     long planned =
         coverage.skippedFaults()
             + coverage.faults().values().stream().mapToLong(count -> count).sum();
-    return part.scope().deployment() == Deployment.RUNNING
-            && coverage.skippedFaults() * 10 > planned
+    return coverage.skippedFaults() * 10 > planned
         ? Optional.of(
             "%d of %d faults were skipped; the report of a run gives the reasons"
                 .formatted(coverage.skippedFaults(), planned))
@@ -240,7 +244,7 @@ public record Summarizer(
   /// Lists the other violations of the systems that are expected to have one.
   private List<String> unexpected() {
     return results.parts().stream()
-        .filter(part -> part.goal().expectsViolation() && part.verdict().passes())
+        .filter(part -> part.goal().kind() == Goal.Kind.VIOLATION && part.verdict().passes())
         .flatMap(part ->
             part.tally().findings().stream()
                 .filter(finding -> !part.goal().isExpected(finding.violation()))
@@ -249,15 +253,16 @@ public record Summarizer(
         .toList();
   }
 
-  private String canaries() {
-    List<Part> canaries =
-        results.parts().stream().filter(part -> part.goal().kind() == Goal.Kind.CANARY).toList();
-    return canaries.isEmpty()
-        ? "no canary (an unsafe configuration under 'verify', which must be detected) was run"
-        : "%d of %d canaries were found"
+  /// Returns a clause about the canaries and the other expected violations, if there are any.
+  private String expectedViolations() {
+    List<Part> expecting =
+        results.parts().stream().filter(part -> part.goal().expectsViolation()).toList();
+    return expecting.isEmpty()
+        ? ""
+        : "; %d of %s found"
             .formatted(
-                canaries.stream().filter(part -> part.goal().isFoundIn(part.tally())).count(),
-                canaries.size());
+                expecting.stream().filter(part -> part.goal().isFoundIn(part.tally())).count(),
+                CheckResult.count(expecting.size(), "expected violation"));
   }
 
   /// Returns the findings, and those of the previous night that have not recurred.

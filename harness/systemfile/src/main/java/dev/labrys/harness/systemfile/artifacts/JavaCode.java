@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import dev.labrys.cluster.ClientFactory;
 import dev.labrys.cluster.NodeFault;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.config.TextFiles;
 import dev.labrys.cluster.host.BuildCache;
 import dev.labrys.workload.Workload;
 import java.io.ByteArrayOutputStream;
@@ -149,7 +150,7 @@ public record JavaCode(String path, String className, String state) {
         || Files.size(file) > MAX_SOURCE_BYTES) {
       throw new InvalidInputException("expected an existing .java file of at most 1 MiB: " + path);
     }
-    String source = Files.readString(file);
+    String source = TextFiles.read(file);
     BuildCache cache = BuildCache.ofUser();
     List<String> classPath = new ArrayList<>(libraries(source, cache));
     List<String> all = new ArrayList<>(runnerClassPath().map(Path::toString).toList());
