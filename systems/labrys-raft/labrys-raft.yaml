@@ -1,7 +1,7 @@
 name: labrys-raft
 description: "Labrys's own Raft: the default"
 driver: built-in
-client: {class: dev.labrys.raft.system.RaftSystem}
+client: {class: dev.labrys.raft.system.RaftProgramFactory}
 election-timeout: "{election-max}"
 status: true
 framing: labrys

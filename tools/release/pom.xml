@@ -74,7 +74,7 @@
             </goals>
             <configuration>
               <executable>${java.home}/bin/java</executable>
-              <commandlineArgs>--enable-native-access=ALL-UNNAMED -cp %classpath dev.labrys.harness.systemfile.Stub "${project.build.directory}/stub"</commandlineArgs>
+              <commandlineArgs>--enable-native-access=ALL-UNNAMED -cp %classpath dev.labrys.harness.systemfile.SyscallStub "${project.build.directory}/stub"</commandlineArgs>
             </configuration>
           </execution>
           <execution>

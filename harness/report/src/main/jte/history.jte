@@ -40,5 +40,5 @@
 <ol id="steplist" class="steplist"></ol>
 </section>
 </main>
-@template.data("data", HtmlFile.data(json -> PageData.write(json, checked, excerpt, Map.of())))
+@template.data("data", HtmlFile.data(json -> TimelineDataWriter.write(json, checked, excerpt, Map.of())))
 `)

@@ -22,7 +22,7 @@
 <thead><tr><th scope="col">Verdict</th><th scope="col">Kind</th><th scope="col">Test</th><th scope="col">Result</th><th scope="col">Started</th><th scope="col" class="number">Took</th></tr></thead>
 <tbody>
 @for(var row : page.listings().entrySet())
-!{Listing listing = row.getValue(); String kind = listing.kind().name().toLowerCase(Locale.ROOT);}
+!{IndexListing listing = row.getValue(); String kind = listing.kind().name().toLowerCase(Locale.ROOT);}
 !{String verdict = listing.isRunning() ? "running" : listing.verdict().orElse(Status.INCONCLUSIVE).word();}
 !{long seconds = (listing.updatedMillis() - listing.startedMillis()) / 1000;}
 <tr data-kind="${kind}" data-verdict="${verdict}" data-updated="${listing.updatedMillis()}">
@@ -32,8 +32,8 @@
 @for(String line : listing.lines())
 <div>${text(line, 400)}</div>
 @endfor
-@for(Listing.SavedRun run : listing.findings())
-<div>@template.link(run.title(), page.directory(), page.directory().resolve(run.path()).resolve(Listing.Kind.RUN.page()))</div>
+@for(IndexListing.SavedRun run : listing.findings())
+<div>@template.link(run.title(), page.directory(), page.directory().resolve(run.path()).resolve(IndexListing.Kind.RUN.page()))</div>
 @endfor
 </td>
 <td><time>${Instant.ofEpochSecond(listing.startedMillis() / 1000).toString()}</time></td>

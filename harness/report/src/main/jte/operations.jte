@@ -10,7 +10,7 @@
 @if(!excerpt.isComplete())Showing ${number(excerpt.operations().size())} of ${number(excerpt.total())} operations.@endif</p>
 `)
 @template.counterexample(checked, excerpt)
-@template.data("data", HtmlFile.data(json -> PageData.write(json, checked, excerpt, page.faultLabels())))
+@template.data("data", HtmlFile.data(json -> TimelineDataWriter.write(json, checked, excerpt, page.faultLabels())))
 @endif
 <details id="steps" class="card fold" hidden>
 <summary id="stepstitle">Order</summary>

@@ -4,14 +4,14 @@ import dev.labrys.checker.Verdict.Attempt;
 import dev.labrys.checker.Verdict.Contribution;
 import dev.labrys.checker.Verdict.Counterexample;
 import dev.labrys.checker.evidence.HistoryEvidence;
-import dev.labrys.checker.internal.Answer;
 import dev.labrys.checker.internal.Decision;
-import dev.labrys.checker.internal.Limits;
 import dev.labrys.checker.internal.Partition;
+import dev.labrys.checker.internal.SearchAnswer;
+import dev.labrys.checker.internal.SearchLimits;
 import dev.labrys.checker.model.Call;
 import dev.labrys.checker.wgl.DeadEnds;
-import dev.labrys.checker.wgl.Guide;
 import dev.labrys.checker.wgl.ModelTransitions;
+import dev.labrys.checker.wgl.SearchGuide;
 import dev.labrys.checker.wgl.SearchSpace;
 import dev.labrys.checker.wgl.Transitions;
 import dev.labrys.checker.wgl.WglSearch;
@@ -53,9 +53,9 @@ final class Explainer<S> {
   private static final int MAX_ATTEMPT = 20_000;
 
   private final PartitionChecker<S> checker;
-  private final Limits limits;
+  private final SearchLimits limits;
 
-  Explainer(PartitionChecker<S> checker, Limits limits) {
+  Explainer(PartitionChecker<S> checker, SearchLimits limits) {
     this.checker = checker;
     this.limits = limits.forExplanation();
   }
@@ -63,7 +63,7 @@ final class Explainer<S> {
   /// Returns a counterexample for `partition`, or empty if the contradiction found by a search
   /// cannot be confirmed.
   Optional<Counterexample> explain(
-      Partition partition, Answer.Contradiction contradiction, Decision decision) {
+      Partition partition, SearchAnswer.Contradiction contradiction, Decision decision) {
     if (contradiction.isProof() && partition.size() > MAX_RELAXED) {
       return Optional.of(fromProof(partition, contradiction, decision));
     }
@@ -97,7 +97,7 @@ final class Explainer<S> {
   }
 
   private Counterexample fromProof(
-      Partition partition, Answer.Contradiction proof, Decision decision) {
+      Partition partition, SearchAnswer.Contradiction proof, Decision decision) {
     int[] indexes = proof.operations();
     return new Counterexample(
         partition.key(),
@@ -126,14 +126,14 @@ final class Explainer<S> {
   }
 
   private int[] hint(Partition prefix) {
-    return checker.decide(prefix, limits).answer() instanceof Answer.Contradiction found
+    return checker.decide(prefix, limits).answer() instanceof SearchAnswer.Contradiction found
         ? found.operations()
         : new int[0];
   }
 
   /// Returns the operation whose return completes the contradiction. A non-linearizable prefix
   /// stays non-linearizable as it grows, so binary search finds it.
-  private int firstCulprit(Partition partition, Answer.Contradiction contradiction) {
+  private int firstCulprit(Partition partition, SearchAnswer.Contradiction contradiction) {
     int[] byReturn = partition.byReturn();
     int high = byReturn.length - 1;
     int last = -1;
@@ -163,7 +163,7 @@ final class Explainer<S> {
 
   private boolean isNonLinearizable(Partition partition, int culprit) {
     Partition prefix = partition.upTo(partition.returnAt(culprit), checker.model());
-    return checker.decide(prefix, limits).answer() instanceof Answer.Contradiction;
+    return checker.decide(prefix, limits).answer() instanceof SearchAnswer.Contradiction;
   }
 
   /// Returns `culprit` if `minimal` contains it, and otherwise the required operation of `minimal`
@@ -193,9 +193,10 @@ final class Explainer<S> {
     SearchSpace space = new SearchSpace(prefix, checker.model());
     Transitions transitions = new ModelTransitions<>(checker.model(), space.classes);
     WglSearch search =
-        new WglSearch(space, transitions, new Guide(), limits.memoryBytes()).tracingDeadEnds();
-    Answer answer = Answer.Undecided.INSTANCE;
-    while (answer instanceof Answer.Undecided
+        new WglSearch(space, transitions, new SearchGuide(), limits.memoryBytes())
+            .tracingDeadEnds();
+    SearchAnswer answer = SearchAnswer.Undecided.INSTANCE;
+    while (answer instanceof SearchAnswer.Undecided
         && search.configurations() < ATTEMPT_STEPS
         && !limits.isReached()) {
       answer = search.advance(ATTEMPT_BATCH);
@@ -246,7 +247,7 @@ final class Explainer<S> {
     }
     Decision decision = checker.decide(minimal.partition(), limits);
     boolean isFromProcedure = decision.configurations() == 0;
-    if (isFromProcedure && decision.answer() instanceof Answer.Contradiction found) {
+    if (isFromProcedure && decision.answer() instanceof SearchAnswer.Contradiction found) {
       return found.reason();
     }
     Set<String> states = new LinkedHashSet<>();

@@ -1,16 +1,16 @@
 package dev.labrys.checker;
 
-import dev.labrys.checker.internal.Limits;
+import dev.labrys.checker.internal.SearchLimits;
 import dev.labrys.checker.isolation.AmbiguousWriteException;
 import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.isolation.LevelFinding;
-import dev.labrys.checker.isolation.ListLevels;
-import dev.labrys.checker.isolation.RegisterOrder;
+import dev.labrys.checker.isolation.ListIsolationChecker;
+import dev.labrys.checker.isolation.SequentialRegisterChecker;
 import dev.labrys.checker.isolation.Sessions;
 import dev.labrys.checker.isolation.Transactions;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
-import dev.labrys.history.Omission;
+import dev.labrys.history.OmittedHistoryField;
 import dev.labrys.history.Operation;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -50,13 +50,13 @@ public record LevelChecker(Level required, SearchBudget budget, Sessions session
       throw new IllegalArgumentException(required + " is no level of transactions");
     }
     long start = System.nanoTime();
-    List<Omission> omissions = Omission.in(annotations);
+    List<OmittedHistoryField> omissions = OmittedHistoryField.in(annotations);
     Map<Level, LevelFinding> findings = inapplicable(Level.TRANSACTIONAL, omissions);
     List<Level> others =
         Level.TRANSACTIONAL.stream().filter(level -> !findings.containsKey(level)).toList();
     findings.putAll(
-        ListLevels.decide(
-            transactions, others, Limits.within(budget.timeout(), budget.memoryBytes())));
+        ListIsolationChecker.decide(
+            transactions, others, SearchLimits.within(budget.timeout(), budget.memoryBytes())));
     return new LevelVerdict(
         required, findings, omissions, transactions.size(), System.nanoTime() - start);
   }
@@ -66,19 +66,19 @@ public record LevelChecker(Level required, SearchBudget budget, Sessions session
   public LevelVerdict checkRegisters(History history) {
     long start = System.nanoTime();
     Level level = required.implies(Level.SEQUENTIAL) ? Level.SEQUENTIAL : Level.READ_COMMITTED;
-    List<Omission> omissions = Omission.in(history.annotations());
+    List<OmittedHistoryField> omissions = OmittedHistoryField.in(history.annotations());
     Map<Level, LevelFinding> findings = inapplicable(List.of(level), omissions);
     findings.computeIfAbsent(
-        level, same -> RegisterOrder.decide(history.operations(), level, sessions));
+        level, same -> SequentialRegisterChecker.decide(history.operations(), level, sessions));
     return new LevelVerdict(level, findings, omissions, history.size(), System.nanoTime() - start);
   }
 
   private static Map<Level, LevelFinding> inapplicable(
-      List<Level> levels, List<Omission> omissions) {
+      List<Level> levels, List<OmittedHistoryField> omissions) {
     Map<Level, LevelFinding> findings = new EnumMap<>(Level.class);
-    for (Omission omission : omissions) {
+    for (OmittedHistoryField omission : omissions) {
       Level.Order order =
-          omission == Omission.PROCESSES ? Level.Order.SESSION : Level.Order.REAL_TIME;
+          omission == OmittedHistoryField.PROCESSES ? Level.Order.SESSION : Level.Order.REAL_TIME;
       levels.stream()
           .filter(level -> level.order() == order)
           .forEach(level -> findings.put(level, new LevelFinding.Inapplicable(omission.reason())));

@@ -3,7 +3,7 @@ package dev.labrys.checker;
 import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.isolation.LevelFinding;
 import dev.labrys.checker.isolation.Witness;
-import dev.labrys.history.Omission;
+import dev.labrys.history.OmittedHistoryField;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 public record LevelVerdict(
     Level required,
     Map<Level, LevelFinding> findings,
-    List<Omission> omissions,
+    List<OmittedHistoryField> omissions,
     long operations,
     long nanos) {
   public LevelVerdict {

@@ -1,9 +1,9 @@
 package dev.labrys.checker;
 
-import dev.labrys.checker.evidence.Narrowing;
+import dev.labrys.checker.evidence.NarrowedPartition;
 import dev.labrys.checker.evidence.OutcomeEvidence;
-import dev.labrys.checker.internal.Limits;
 import dev.labrys.checker.internal.Partition;
+import dev.labrys.checker.internal.SearchLimits;
 import dev.labrys.checker.model.Model;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
@@ -85,7 +85,8 @@ public final class LinearizabilityChecker implements Checker {
     IdentityHashMap<Operation, String> reasons = new IdentityHashMap<>();
     List<Partition> partitions = partitions(history, reasons);
     int threads = Math.max(1, Math.min(budget.threads(), partitions.size()));
-    Limits limits = Limits.within(budget.timeout(), Math.max(1, budget.memoryBytes() / threads));
+    SearchLimits limits =
+        SearchLimits.within(budget.timeout(), Math.max(1, budget.memoryBytes() / threads));
     PartitionedCheck<S> check =
         new PartitionedCheck<>(
             new PartitionChecker<>(typedModel, algorithm, reasons), partitions, limits);
@@ -134,7 +135,7 @@ public final class LinearizabilityChecker implements Checker {
       facts.addAll(source.examine(operations));
     }
     facts.forEach(fact -> reasons.put(fact.operation(), fact.justification()));
-    return Narrowing.of(Partition.of(key, operations, model), facts, model);
+    return NarrowedPartition.of(Partition.of(key, operations, model), facts, model);
   }
 
   private static boolean hasOneKey(List<Operation> operations) {

@@ -1,10 +1,10 @@
 package dev.labrys.checker;
 
-import dev.labrys.checker.evidence.Footprint;
-import dev.labrys.checker.internal.Answer;
+import dev.labrys.checker.evidence.CallValueFootprint;
 import dev.labrys.checker.internal.Decision;
-import dev.labrys.checker.internal.Limits;
 import dev.labrys.checker.internal.Partition;
+import dev.labrys.checker.internal.SearchAnswer;
+import dev.labrys.checker.internal.SearchLimits;
 import dev.labrys.checker.model.Shape;
 import dev.labrys.history.Operation;
 import java.util.Arrays;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Each step therefore only relaxes the history, so that any remaining contradiction explains the
 /// original one. There are two such steps: making a required operation optional, which removes it
 /// if it is a read, and dropping an optional operation whose effect was never observed
-/// ([Footprint]). For example, they reduce this sequential history of a register:
+/// ([CallValueFootprint]). For example, they reduce this sequential history of a register:
 ///
 /// ```
 /// write 1, read 1, write 2, write 3, read 1   The last read is stale.
@@ -46,9 +46,9 @@ final class Minimizer<S> {
   private static final int WINDOW = 64;
 
   private final PartitionChecker<S> checker;
-  private final Limits limits;
+  private final SearchLimits limits;
 
-  Minimizer(PartitionChecker<S> checker, Limits limits) {
+  Minimizer(PartitionChecker<S> checker, SearchLimits limits) {
     this.checker = checker;
     this.limits = limits;
   }
@@ -68,7 +68,7 @@ final class Minimizer<S> {
     if (suffix != null) {
       return suffix;
     }
-    Partition whole = Footprint.withoutUnobserved(nonLinearizable, checker.model());
+    Partition whole = CallValueFootprint.withoutUnobserved(nonLinearizable, checker.model());
     return new Minimal(relax(whole, this::isNonLinearizable), false);
   }
 
@@ -166,7 +166,7 @@ final class Minimizer<S> {
     for (int i = 0; i < deadlines.length; i++) {
       deadlines[i] = i >= from && i < to ? Operation.NEVER : partition.returnAt(i);
     }
-    return Footprint.withoutUnobserved(
+    return CallValueFootprint.withoutUnobserved(
         partition.withDeadlines(deadlines, checker.model()), checker.model());
   }
 
@@ -176,7 +176,7 @@ final class Minimizer<S> {
     for (int operation : operations) {
       deadlines[operation] = partition.returnAt(operation);
     }
-    return Footprint.withoutUnobserved(
+    return CallValueFootprint.withoutUnobserved(
         partition.withDeadlines(deadlines, checker.model()), checker.model());
   }
 
@@ -186,6 +186,6 @@ final class Minimizer<S> {
             ? MAX_TRANSACTION_CONFIGURATIONS
             : MAX_CONFIGURATIONS;
     Decision decision = checker.decide(partition, limits, effort);
-    return decision.answer() instanceof Answer.Contradiction;
+    return decision.answer() instanceof SearchAnswer.Contradiction;
   }
 }

@@ -1,20 +1,20 @@
 package dev.labrys.checker;
 
-import dev.labrys.checker.evidence.Narrowing;
-import dev.labrys.checker.internal.Answer;
+import dev.labrys.checker.evidence.NarrowedPartition;
 import dev.labrys.checker.internal.Decision;
-import dev.labrys.checker.internal.Limits;
 import dev.labrys.checker.internal.Partition;
+import dev.labrys.checker.internal.SearchAnswer;
+import dev.labrys.checker.internal.SearchLimits;
 import dev.labrys.checker.model.Model;
 import dev.labrys.checker.model.Shape;
-import dev.labrys.checker.special.Procedure;
+import dev.labrys.checker.special.SpecializedAlgorithm;
 import dev.labrys.checker.wgl.BlockSearch;
-import dev.labrys.checker.wgl.CellGuide;
+import dev.labrys.checker.wgl.CellSearchGuide;
 import dev.labrys.checker.wgl.CellTransitions;
 import dev.labrys.checker.wgl.FrontierSearch;
-import dev.labrys.checker.wgl.Guide;
 import dev.labrys.checker.wgl.ModelTransitions;
 import dev.labrys.checker.wgl.Search;
+import dev.labrys.checker.wgl.SearchGuide;
 import dev.labrys.checker.wgl.SearchPortfolio;
 import dev.labrys.checker.wgl.SearchSpace;
 import dev.labrys.checker.wgl.Transitions;
@@ -36,7 +36,7 @@ final class PartitionChecker<S> {
   private final Model<S> model;
   private final Shape shape;
   private final Algorithm algorithm;
-  private final @Nullable Procedure procedure;
+  private final @Nullable SpecializedAlgorithm procedure;
   private final IdentityHashMap<Operation, String> evidence;
 
   /// @param evidence additional evidence on operations of unknown outcome
@@ -54,7 +54,7 @@ final class PartitionChecker<S> {
     this.shape = shape;
     this.algorithm = algorithm;
     this.evidence = evidence;
-    this.procedure = Procedure.of(shape, model);
+    this.procedure = SpecializedAlgorithm.of(shape, model);
   }
 
   /// Returns the same checker for cells with another initial value, or null if the model is not a
@@ -79,40 +79,41 @@ final class PartitionChecker<S> {
     return evidence.getOrDefault(operation, "");
   }
 
-  Decision decide(Partition partition, Limits limits) {
+  Decision decide(Partition partition, SearchLimits limits) {
     return decide(partition, limits, Long.MAX_VALUE);
   }
 
-  /// Returns the result, or [Answer.Undecided] after about `maxConfigurations` configurations.
-  Decision decide(Partition partition, Limits limits, long maxConfigurations) {
+  /// Returns the result, or [SearchAnswer.Undecided] after about `maxConfigurations`
+  /// configurations.
+  Decision decide(Partition partition, SearchLimits limits, long maxConfigurations) {
     boolean triesProcedure = algorithm == Algorithm.AUTO || algorithm == Algorithm.SPECIALIZED;
     if (triesProcedure && procedure != null) {
-      Answer answer = procedure.decide(partition, limits);
+      SearchAnswer answer = procedure.decide(partition, limits);
       if (answer != null) {
         return new Decision(answer, procedure.name(), 0, 0);
       }
-      if (partition.size() >= Limits.STRIDE && limits.isReached()) {
-        return new Decision(new Answer.Aborted(limits.reason()), procedure.name(), 0, 0);
+      if (partition.size() >= SearchLimits.STRIDE && limits.isReached()) {
+        return new Decision(new SearchAnswer.Aborted(limits.reason()), procedure.name(), 0, 0);
       }
     }
     if (algorithm == Algorithm.SPECIALIZED) {
-      return new Decision(new Answer.Aborted("no special procedure applies"), "none", 0, 0);
+      return new Decision(new SearchAnswer.Aborted("no special procedure applies"), "none", 0, 0);
     }
     // Only the searches need this: special procedures derive the same evidence themselves.
-    Narrowing narrowing = Narrowing.of(partition, model, shape);
+    NarrowedPartition narrowing = NarrowedPartition.of(partition, model, shape);
     try {
       return narrowing.translate(search(narrowing.partition(), limits, maxConfigurations));
     } catch (OutOfMemoryError e) {
       // States can be larger than the tables estimate. The searches are unreachable here, so their
       // memory can be reclaimed.
-      return new Decision(new Answer.Aborted(Answer.Aborted.MEMORY), "searches", 0, 0);
+      return new Decision(new SearchAnswer.Aborted(SearchAnswer.Aborted.MEMORY), "searches", 0, 0);
     }
   }
 
   /// Runs the searches. A search that gets stuck late in a long history would backtrack through
   /// every order of the earlier operations. The conflict is usually local, so for registers the
   /// operations near that point are first checked on their own.
-  private Decision search(Partition partition, Limits limits, long maxConfigurations) {
+  private Decision search(Partition partition, SearchLimits limits, long maxConfigurations) {
     SearchPortfolio competition =
         new SearchPortfolio(searches(partition, limits.memoryBytes()), limits);
     long typicalEffort = (long) TYPICAL_CONFIGURATIONS * partition.size();
@@ -120,27 +121,27 @@ final class PartitionChecker<S> {
         && partition.size() > Explainer.MAX_BISECTED
         && maxConfigurations == Long.MAX_VALUE) {
       Decision first = competition.run(typicalEffort);
-      if (first.answer() instanceof Answer.Linearizable) {
+      if (first.answer() instanceof SearchAnswer.Linearizable) {
         return first;
       }
       int[] near = new Minimizer<>(this, limits).findNear(partition, first.established());
       if (near.length > 0) {
         return first.withAnswer(
-            new Answer.Contradiction(
+            new SearchAnswer.Contradiction(
                 "no order of the operations is consistent with their results", near));
       }
-      if (!(first.answer() instanceof Answer.Undecided)) {
+      if (!(first.answer() instanceof SearchAnswer.Undecided)) {
         return first;
       }
     }
     return competition.run(maxConfigurations);
   }
 
-  /// Returns whether a search without a [Guide] finds `minimal` non-linearizable as well.
+  /// Returns whether a search without a [SearchGuide] finds `minimal` non-linearizable as well.
   ///
   /// [dev.labrys.checker.wgl.RegisterGuide] prunes aggressively, and a bug in its rules must not
   /// cause a false alarm.
-  boolean confirms(Partition minimal, Limits limits) {
+  boolean confirms(Partition minimal, SearchLimits limits) {
     if (!(shape instanceof Shape.Registers)) {
       return true;
     }
@@ -149,10 +150,10 @@ final class PartitionChecker<S> {
     long share = limits.memoryBytes() / 2;
     List<Search> searches =
         List.of(
-            new WglSearch(space, transitions, new Guide(), share),
+            new WglSearch(space, transitions, new SearchGuide(), share),
             new FrontierSearch(space, transitions, share));
     return new SearchPortfolio(searches, limits).run(Long.MAX_VALUE).answer()
-        instanceof Answer.Contradiction;
+        instanceof SearchAnswer.Contradiction;
   }
 
   private List<Search> searches(Partition partition, long memoryBytes) {
@@ -160,7 +161,8 @@ final class PartitionChecker<S> {
     CellTransitions cell =
         shape instanceof Shape.Cell cellShape ? CellTransitions.of(cellShape, space.classes) : null;
     Transitions transitions = cell != null ? cell : new ModelTransitions<>(model, space.classes);
-    Guide guide = cell != null ? new CellGuide(space, cell) : Guide.of(shape, space);
+    SearchGuide guide =
+        cell != null ? new CellSearchGuide(space, cell) : SearchGuide.of(shape, space);
     long share = memoryBytes / 3;
     return switch (algorithm) {
       case DEPTH_FIRST -> List.of(new WglSearch(space, transitions, guide, memoryBytes));

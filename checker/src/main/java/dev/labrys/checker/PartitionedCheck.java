@@ -1,11 +1,11 @@
 package dev.labrys.checker;
 
 import dev.labrys.checker.Verdict.Certificate;
-import dev.labrys.checker.internal.Answer;
 import dev.labrys.checker.internal.CertificateVerifier;
 import dev.labrys.checker.internal.Decision;
-import dev.labrys.checker.internal.Limits;
 import dev.labrys.checker.internal.Partition;
+import dev.labrys.checker.internal.SearchAnswer;
+import dev.labrys.checker.internal.SearchLimits;
 import dev.labrys.history.Operation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,12 +34,12 @@ public final class PartitionedCheck<S> {
 
   private final PartitionChecker<S> checker;
   private final List<Partition> partitions;
-  private final Limits limits;
+  private final SearchLimits limits;
   private final @Nullable Decision[] decisions;
   private boolean hasContradiction;
   private Verdict.Effort effort = new Verdict.Effort(0, 0, 0, 0);
 
-  PartitionedCheck(PartitionChecker<S> checker, List<Partition> partitions, Limits limits) {
+  PartitionedCheck(PartitionChecker<S> checker, List<Partition> partitions, SearchLimits limits) {
     this.checker = checker;
     this.partitions = partitions;
     this.limits = limits;
@@ -73,7 +73,7 @@ public final class PartitionedCheck<S> {
     return IntStream.range(0, partitions.size())
         .filter(i -> {
           Decision decision = decisions[i];
-          return decision == null || decision.answer() instanceof Answer.Undecided;
+          return decision == null || decision.answer() instanceof SearchAnswer.Undecided;
         })
         .boxed()
         .sorted(Comparator.comparingInt(i -> -partitions.get(i).size()))
@@ -112,7 +112,7 @@ public final class PartitionedCheck<S> {
       return null;
     }
     Decision decision = checker.decide(partitions.get(index), limits, effort);
-    if (effort == Long.MAX_VALUE && decision.answer() instanceof Answer.Contradiction) {
+    if (effort == Long.MAX_VALUE && decision.answer() instanceof SearchAnswer.Contradiction) {
       limits.isCancelled().set(true);
     }
     return decision;
@@ -121,7 +121,7 @@ public final class PartitionedCheck<S> {
   private void record(int index, @Nullable Decision decision) {
     if (decision != null) {
       decisions[index] = decision;
-      hasContradiction = decision.answer() instanceof Answer.Contradiction;
+      hasContradiction = decision.answer() instanceof SearchAnswer.Contradiction;
       limits.isCancelled().compareAndSet(false, hasContradiction);
     }
   }
@@ -130,14 +130,14 @@ public final class PartitionedCheck<S> {
     Status status = Status.VALID;
     for (int i = 0; i < partitions.size(); i++) {
       Decision decision = decisions[i];
-      Answer answer = decision == null ? Answer.Undecided.INSTANCE : decision.answer();
+      SearchAnswer answer = decision == null ? SearchAnswer.Undecided.INSTANCE : decision.answer();
       status =
           status.worse(
               switch (answer) {
-                case Answer.Linearizable valid -> Status.VALID;
-                case Answer.Contradiction invalid -> Status.INVALID;
-                case Answer.Undecided none -> Status.UNKNOWN;
-                case Answer.Aborted none -> Status.UNKNOWN;
+                case SearchAnswer.Linearizable valid -> Status.VALID;
+                case SearchAnswer.Contradiction invalid -> Status.INVALID;
+                case SearchAnswer.Undecided none -> Status.UNKNOWN;
+                case SearchAnswer.Aborted none -> Status.UNKNOWN;
               });
     }
     return status;
@@ -154,9 +154,9 @@ public final class PartitionedCheck<S> {
         continue;
       }
       switch (decision.answer()) {
-        case Answer.Linearizable valid ->
+        case SearchAnswer.Linearizable valid ->
             certificates.add(certificate(partition, valid.order(), decision.procedure()));
-        case Answer.Contradiction invalid -> {
+        case SearchAnswer.Contradiction invalid -> {
           Optional<Verdict.Counterexample> proof =
               new Explainer<>(checker, limits).explain(partition, invalid, decision);
           if (proof.isPresent()) {
@@ -169,9 +169,9 @@ public final class PartitionedCheck<S> {
                   decision.established(),
                   undecided);
         }
-        case Answer.Aborted aborted ->
+        case SearchAnswer.Aborted aborted ->
             undecided = undecided(partition, aborted.reason(), decision.established(), undecided);
-        case Answer.Undecided none ->
+        case SearchAnswer.Undecided none ->
             undecided = undecided(partition, limits.reason(), decision.established(), undecided);
       }
     }

@@ -1,11 +1,11 @@
 package dev.labrys.checker;
 
-import dev.labrys.checker.evidence.Footprint;
-import dev.labrys.checker.internal.Answer;
-import dev.labrys.checker.internal.Limits;
+import dev.labrys.checker.evidence.CallValueFootprint;
 import dev.labrys.checker.internal.Partition;
+import dev.labrys.checker.internal.SearchAnswer;
+import dev.labrys.checker.internal.SearchLimits;
 import dev.labrys.checker.model.Shape;
-import dev.labrys.checker.special.SumReads;
+import dev.labrys.checker.special.MonotonicCounterChecker;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
 import java.util.ArrayList;
@@ -33,10 +33,10 @@ final class SuffixMinimizer<S> {
   private static final Value UNOBSERVED = new Value.Symbol("unseen");
 
   private final PartitionChecker<S> checker;
-  private final Limits limits;
+  private final SearchLimits limits;
   private final long maxConfigurations;
 
-  SuffixMinimizer(PartitionChecker<S> checker, Limits limits, long maxConfigurations) {
+  SuffixMinimizer(PartitionChecker<S> checker, SearchLimits limits, long maxConfigurations) {
     this.checker = checker;
     this.limits = limits;
     this.maxConfigurations = maxConfigurations;
@@ -88,19 +88,19 @@ final class SuffixMinimizer<S> {
         deadlines[i] = whole.callAt(i) < position ? Operation.NEVER : whole.returnAt(i);
       }
     }
-    return Footprint.withoutUnobserved(
+    return CallValueFootprint.withoutUnobserved(
         whole.withDeadlines(deadlines, checker.model()), checker.model());
   }
 
   /// Returns whether `part` is non-linearizable from every initial value.
   boolean isNonLinearizable(Partition part) {
     if (checker.shape() instanceof Shape.Sum sums) {
-      return new SumReads(sums, checker.model()).hasContradictoryReads(part, limits);
+      return new MonotonicCounterChecker(sums, checker.model()).hasContradictoryReads(part, limits);
     }
     Set<Value> starts = new LinkedHashSet<>();
     starts.add(UNOBSERVED);
     for (int i = 0; i < part.size(); i++) {
-      Footprint footprint = Footprint.of(checker.shape(), part.call(i));
+      CallValueFootprint footprint = CallValueFootprint.of(checker.shape(), part.call(i));
       if (footprint == null) {
         return false;
       }
@@ -121,6 +121,7 @@ final class SuffixMinimizer<S> {
   }
 
   private boolean isNonLinearizable(PartitionChecker<S> from, Partition part) {
-    return from.decide(part, limits, maxConfigurations).answer() instanceof Answer.Contradiction;
+    return from.decide(part, limits, maxConfigurations).answer()
+        instanceof SearchAnswer.Contradiction;
   }
 }

@@ -1,6 +1,6 @@
 package dev.labrys.checker;
 
-import dev.labrys.checker.evidence.Footprint;
+import dev.labrys.checker.evidence.CallValueFootprint;
 import dev.labrys.checker.internal.Partition;
 import dev.labrys.checker.model.Model;
 import dev.labrys.checker.model.Shape;
@@ -28,7 +28,7 @@ final class ValueMinimizer {
     Set<Value> retained = new HashSet<>();
     int last = lastReturning(partition);
     for (int i = 0; i < partition.size(); i++) {
-      Footprint footprint = Footprint.of(shape, partition.call(i));
+      CallValueFootprint footprint = CallValueFootprint.of(shape, partition.call(i));
       if (footprint == null) {
         continue;
       }
@@ -65,7 +65,7 @@ final class ValueMinimizer {
     ValueMinimizer values = new ValueMinimizer(partition, shape);
     Set<Value> others = new HashSet<>(values.operations.keySet());
     for (int operation : hint) {
-      Footprint footprint = Footprint.of(shape, partition.call(operation));
+      CallValueFootprint footprint = CallValueFootprint.of(shape, partition.call(operation));
       if (footprint != null) {
         footprint.produced().forEach(others::remove);
         footprint.observed().forEach(others::remove);
@@ -117,7 +117,7 @@ final class ValueMinimizer {
     }
     for (int i = 0; i < partition.size(); i++) {
       boolean mayDepend = partition.isRequired(i) || !isSequence;
-      if (mayDepend && Footprint.of(shape, partition.call(i)) == null) {
+      if (mayDepend && CallValueFootprint.of(shape, partition.call(i)) == null) {
         return false;
       }
     }

@@ -28,7 +28,7 @@ final class ElleTest {
     assertThat(read.output()).hasToString("[[\"r\", 1, [7]]]");
     assertThat(List.of(read.callTime(), read.returnTime())).containsOnly(9L);
     assertThat(history.annotations()).hasSize(1);
-    assertThat(Omission.in(history.annotations())).isEmpty();
+    assertThat(OmittedHistoryField.in(history.annotations())).isEmpty();
     assertThat(Texts.history(ARRAY.replaceAll("(?m)^\\[|[],]$", ""))).isEqualTo(history);
   }
 
@@ -41,11 +41,11 @@ final class ElleTest {
           INVOCATIONS | {:process 0 :type :ok :value [[:r 1 []]]}
           ORDER       | {:process 0 :type :invoke :time 2 :value [[:r 1 nil]]} {:process 0 :type :ok :time 1 :value [[:r 1 []]]}
           """)
-  void notesWhatTransactionsOmit(Omission omission, String text) {
+  void notesWhatTransactionsOmit(OmittedHistoryField omission, String text) {
     History history = Texts.history(text);
 
     assertThat(history.operations()).singleElement().matches(Operation::isOk);
-    assertThat(Omission.in(history.annotations())).containsExactly(omission);
+    assertThat(OmittedHistoryField.in(history.annotations())).containsExactly(omission);
   }
 
   @ParameterizedTest

@@ -3,7 +3,7 @@ package dev.labrys.history;
 import dev.labrys.history.io.HistoryFormat;
 import dev.labrys.history.io.MalformedHistoryException;
 import dev.labrys.history.io.ReadOptions;
-import dev.labrys.history.io.Tail;
+import dev.labrys.history.io.TornTailPolicy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -137,7 +137,7 @@ final class FuzzTest {
         List.of(
             ReadOptions.standard(),
             ReadOptions.standard().withFormat(format),
-            ReadOptions.standard().withFormat(format).withTail(Tail.RECOVER))) {
+            ReadOptions.standard().withFormat(format).withTail(TornTailPolicy.RECOVER))) {
       try {
         Texts.history(text, options);
       } catch (MalformedHistoryException | IllFormedHistoryException e) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.labrys.history.io.HistoryFormat;
 import dev.labrys.history.io.MalformedHistoryException;
 import dev.labrys.history.io.ReadOptions;
-import dev.labrys.history.io.Tail;
+import dev.labrys.history.io.TornTailPolicy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class TornTailTest {
   private static final ReadOptions STRICT = ReadOptions.standard().withFormat(HistoryFormat.JSONL);
-  private static final ReadOptions RECOVER = STRICT.withTail(Tail.RECOVER);
+  private static final ReadOptions RECOVER = STRICT.withTail(TornTailPolicy.RECOVER);
   private static final List<Event> JOURNAL =
       List.of(
           new Event.Invoked(0, "write", Value.of("é"), new Value.Real(1.5), 10),

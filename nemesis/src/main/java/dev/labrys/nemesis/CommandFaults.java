@@ -43,7 +43,7 @@ final class CommandFaults {
     private final Runbook.Command command;
 
     /// The injection of a fault in Java, which knows how to heal it.
-    private Optional<UserInjection> injection = Optional.empty();
+    private Optional<UserFaultInjection> injection = Optional.empty();
 
     private volatile Optional<Closeable> safeguard = Optional.empty();
     private boolean isNodeHalted;
@@ -78,7 +78,7 @@ final class CommandFaults {
   }
 
   /// Runs one of the commands that `resolved` selects on its only target.
-  void begin(int entry, Fault resolved, TargetResolver random) throws MissedException {
+  void begin(int entry, Fault resolved, TargetResolver random) throws FaultMissedException {
     Runbook.Command command = draw(resolved.get(FaultOption.NAME), random);
     Active next = new Active(entry, resolved.with(FaultOption.NAME, command.declared()), command);
     next.isNodeHalted = !reconciler.shouldServe(next.node);
@@ -86,10 +86,10 @@ final class CommandFaults {
     if (next.isNodeHalted
         && !(command.task() instanceof Runbook.CommandLine
             && cluster instanceof Cluster.Monitored)) {
-      throw new MissedException(next.node + " is down, paused or not a member");
+      throw new FaultMissedException(next.node + " is down, paused or not a member");
     }
     if (active.values().stream().anyMatch(other -> other.fault.equals(next.fault))) {
-      throw new MissedException("the same command has not ended yet");
+      throw new FaultMissedException("the same command has not ended yet");
     }
     active.put(entry, next);
     nemesis.report(entry, FaultPhase.BEGINS, next.fault, "");
@@ -98,7 +98,9 @@ final class CommandFaults {
         .crashMessage()
         .ifPresent(text -> nemesis.record(new Entry.CrashArmed(entry, text)));
     next.injection =
-        command.code().map(_ -> new UserInjection(nemesis, cluster, command.declared(), next.node));
+        command
+            .code()
+            .map(_ -> new UserFaultInjection(nemesis, cluster, command.declared(), next.node));
     perform(next, node -> inject(next, node), failure -> afterCommand(next, failure));
   }
 
@@ -133,7 +135,7 @@ final class CommandFaults {
   /// Draws one of the commands that `name` selects. It draws a family first, because a family with
   /// many values would otherwise crowd out the others.
   private Runbook.Command draw(Runbook.Declaration name, TargetResolver random)
-      throws MissedException {
+      throws FaultMissedException {
     Map<String, List<Runbook.Command>> families =
         cluster.runbook().commands().stream()
             .filter(command -> name.selects(command.declared()))
@@ -141,7 +143,7 @@ final class CommandFaults {
                 Collectors.groupingBy(
                     command -> command.declared().family(), TreeMap::new, Collectors.toList()));
     if (families.isEmpty()) {
-      throw new MissedException("the system has no command " + name);
+      throw new FaultMissedException("the system has no command " + name);
     }
     return random.anyOf(random.anyOf(List.copyOf(families.values())));
   }

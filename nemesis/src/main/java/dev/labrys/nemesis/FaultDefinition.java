@@ -46,7 +46,7 @@ final class FaultDefinition {
   /// Replaces roles and random choices with nodes when a fault starts.
   interface Resolution {
     Fault resolve(TargetResolver targets, Fault fault, Optional<NodeId> leader)
-        throws MissedException;
+        throws FaultMissedException;
   }
 
   /// Injects an instantaneous fault.

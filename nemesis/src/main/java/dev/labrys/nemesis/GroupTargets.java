@@ -79,17 +79,17 @@ final class GroupTargets {
 
   /// Requires that `state` leaves a quorum of the cluster and of each group untouched, among the
   /// nodes that are `fit`.
-  void requireQuorums(DesiredState state, List<NodeId> fit) throws MissedException {
+  void requireQuorums(DesiredState state, List<NodeId> fit) throws FaultMissedException {
     int majority = cluster.constraints().minUntouched();
     if (state.untouched(fit) < majority) {
-      throw new MissedException(
+      throw new FaultMissedException(
           "together with the other faults, it would leave fewer than %d healthy nodes"
               .formatted(majority));
     }
     for (Topology.Group group : all()) {
       if (state.untouched(nodesOf(group).stream().filter(fit::contains).toList())
           < group.quorum()) {
-        throw new MissedException(
+        throw new FaultMissedException(
             "%s would lose its quorum, which needs 'allow-majority-loss'".formatted(group.name()));
       }
     }
@@ -126,7 +126,7 @@ final class GroupTargets {
   /// Returns `fault` with the names of nodes as its target, if that refers to a group.
   ///
   /// @param hasOwnLeader whether the nodes report a status for the whole cluster
-  Fault narrow(Fault fault, boolean hasOwnLeader) throws MissedException {
+  Fault narrow(Fault fault, boolean hasOwnLeader) throws FaultMissedException {
     if (!concerns(fault)) {
       return fault;
     }
@@ -147,7 +147,7 @@ final class GroupTargets {
   }
 
   /// Returns the groups that `scope` names. The leaders of a role are those of its groups.
-  private List<Topology.Group> select(Target.Role role, String scope) throws MissedException {
+  private List<Topology.Group> select(Target.Role role, String scope) throws FaultMissedException {
     List<Topology.Group> groups = all();
     List<Topology.Group> selected = new ArrayList<>(groups);
     selected.removeIf(group -> !group.isNamed(scope));
@@ -160,7 +160,7 @@ final class GroupTargets {
           : List.of(topology.group(scope, nodes));
     }
     if (selected.isEmpty()) {
-      throw new MissedException(
+      throw new FaultMissedException(
           "no node has reported a group %s; there are %s"
               .formatted(scope, groups.stream().map(Topology.Group::family).distinct().toList()));
     }
@@ -168,7 +168,7 @@ final class GroupTargets {
   }
 
   /// Draws a family first, so that one quorum of controllers weighs as much as all its shards.
-  private Target pick(Target.Role role, List<Topology.Group> groups) throws MissedException {
+  private Target pick(Target.Role role, List<Topology.Group> groups) throws FaultMissedException {
     boolean isMinority = MINORITIES.contains(role);
     List<Topology.Group> suitable =
         groups.stream()
@@ -189,7 +189,7 @@ final class GroupTargets {
             ? Optional.ofNullable(leaders.get(group.name()))
             : Optional.of(targets.anyOf(nodes));
     if (isLeaderless(group) && TargetResolver.needsLeader(role)) {
-      throw new MissedException("the group %s has no leader".formatted(group.name()));
+      throw new FaultMissedException("the group %s has no leader".formatted(group.name()));
     }
     List<NodeId> picked = targets.among(nodes).pick(role, leader);
     return Target.of(

@@ -36,22 +36,22 @@ public record Link(NodeId from, NodeId to, boolean isMutual) {
   /// Replaces the placeholders.
   ///
   /// @param order the leader, and then its followers
-  Link resolve(List<NodeId> order) throws MissedException {
+  Link resolve(List<NodeId> order) throws FaultMissedException {
     NodeId start = resolve(from, order);
     NodeId end = resolve(to, order);
     if (start.equals(end)) {
-      throw new MissedException("both ends of %s are %s".formatted(this, start));
+      throw new FaultMissedException("both ends of %s are %s".formatted(this, start));
     }
     return new Link(start, end, isMutual);
   }
 
-  private static NodeId resolve(NodeId end, List<NodeId> order) throws MissedException {
+  private static NodeId resolve(NodeId end, List<NodeId> order) throws FaultMissedException {
     if (!isPlaceholder(end)) {
       return end;
     }
     int index = placeholders(MAX_NODES).indexOf(end);
     if (index >= order.size()) {
-      throw new MissedException("the cluster is too small to have a " + end);
+      throw new FaultMissedException("the cluster is too small to have a " + end);
     }
     return order.get(index);
   }

@@ -4,7 +4,7 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.history.record.FaultEffect;
 import java.io.IOException;
 import java.time.Duration;
@@ -84,7 +84,7 @@ final class MajorityGuard {
             .mapToLong(status -> status.log().committed())
             .max()
             .orElse(-1);
-    BestEffort.forEachInParallel(
+    TryAll.forEachInParallel(
         asked,
         node -> {
           if (committed >= 0
@@ -94,7 +94,7 @@ final class MajorityGuard {
           }
         });
     // This comes last, so that no answer grows old while another node catches up.
-    BestEffort.forEachInParallel(
+    TryAll.forEachInParallel(
         asked,
         node -> {
           if (!cluster.answers(node, ANSWER_TIMEOUT)) {
@@ -116,13 +116,13 @@ final class MajorityGuard {
   ///
   /// @param unfit the result of [#findUnfit], from just before
   /// @throws MissedException if the fault would endanger the majority
-  void admit(Fault fault, Map<NodeId, String> unfit) throws MissedException {
+  void admit(Fault fault, Map<NodeId, String> unfit) throws FaultMissedException {
     if (!isActive()) {
       return;
     }
     List<Fault> faults = new ArrayList<>(unhealed.get());
     if (isNeeded(unfit.keySet(), faults)) {
-      throw new MissedException(String.join(", and ", unfit.values()));
+      throw new FaultMissedException(String.join(", and ", unfit.values()));
     }
     faults.add(fault);
     DesiredState next = stateOf(faults);

@@ -68,7 +68,7 @@ public final class Nemesis {
   private final List<NodeId> nodes;
   private final Timeline timeline;
   private final Consumer<Entry> recorder;
-  private final Consumer<Incident> listener;
+  private final Consumer<FaultIncident> listener;
 
   /// The faults that the record already describes.
   private final BitSet recorded = new BitSet();
@@ -82,7 +82,7 @@ public final class Nemesis {
   private final Rollouts rollouts;
   private final MajorityGuard guard;
   private final PlanClock clock;
-  private final FaultDurations durations;
+  private final HealDelayCompensator durations;
   private final AtomicInteger entries = new AtomicInteger();
   private final SortedMap<Integer, Fault> inForce = new TreeMap<>();
 
@@ -93,7 +93,7 @@ public final class Nemesis {
   private final SortedMap<Integer, Fault> unhealed = new TreeMap<>();
 
   /// The results that a plan, or callers of [#inject], wait for, by fault.
-  private final Map<Integer, Consumer<Incident>> awaited = new HashMap<>();
+  private final Map<Integer, Consumer<FaultIncident>> awaited = new HashMap<>();
 
   /// Faults whose end time passed before they were injected.
   private final Set<Integer> cancelled = new HashSet<>();
@@ -111,7 +111,7 @@ public final class Nemesis {
       Timeline timeline,
       RandomGenerator random,
       Consumer<Entry> recorder,
-      Consumer<Incident> listener) {
+      Consumer<FaultIncident> listener) {
     this.cluster = cluster;
     this.nodes = List.copyOf(nodes);
     this.timeline = timeline;
@@ -122,13 +122,14 @@ public final class Nemesis {
     this.leaders = new LeaderSearch(cluster, groups, targets::any);
     this.adminLog = new AdminLog(timeline, recorder);
     this.reconciler =
-        new Reconciler(cluster, nodes, timeline, new EvidenceRecorder(cluster, recorder), adminLog);
+        new Reconciler(
+            cluster, nodes, timeline, new FaultEffectRecorder(cluster, recorder), adminLog);
     this.guard =
         new MajorityGuard(
             cluster, this.nodes, timeline, groups, this::unhealedFaults, this::healEarly);
     this.commands = new CommandFaults(this, cluster, timeline, reconciler);
     this.clock = new PlanClock(timeline);
-    this.durations = new FaultDurations(timeline, clock);
+    this.durations = new HealDelayCompensator(timeline, clock);
     this.rollouts = new Rollouts(this, cluster, groups, timeline);
   }
 
@@ -145,7 +146,8 @@ public final class Nemesis {
       throw new IllegalStateException("a nemesis plays only one plan");
     }
     PlanEnvironment environment =
-        new ClusterEnvironment(this, commands, cluster, nodes, timeline, clock, operations, onDone);
+        new NemesisPlanEnvironment(
+            this, commands, cluster, nodes, timeline, clock, operations, onDone);
     played = Optional.of(new PlanInterpreter(plan, seed, environment));
     // Find out whether the nodes report their status before any fault makes them unresponsive.
     timeline.perform("probe status", Reconciler.TIMEOUT, leaders::find, _ -> {});
@@ -250,7 +252,7 @@ public final class Nemesis {
       Fault fault = targets.resolve(groups.narrow(planned, leaders.hasSeenStatus()), leader);
       for (NodeId named : fault.nodes()) {
         if (!cluster.nodes().contains(named)) {
-          throw new MissedException(
+          throw new FaultMissedException(
               "there is no node %s; the nodes are %s".formatted(named, cluster.nodes()));
         }
       }
@@ -264,7 +266,7 @@ public final class Nemesis {
       } else {
         begin(entry, fault);
       }
-    } catch (MissedException e) {
+    } catch (FaultMissedException e) {
       report(entry, FaultPhase.MISSED, planned, String.valueOf(e.getMessage()));
     }
   }
@@ -281,7 +283,7 @@ public final class Nemesis {
             isAnyNode ? 1 : order.size(),
             failure ->
                 complete(
-                    new Incident(
+                    new FaultIncident(
                         timeline.nowNanos(),
                         entry,
                         failure.isEmpty() ? FaultPhase.IN_FORCE : FaultPhase.MISSED,
@@ -326,22 +328,22 @@ public final class Nemesis {
         });
   }
 
-  private void begin(int entry, Fault fault) throws MissedException {
+  private void begin(int entry, Fault fault) throws FaultMissedException {
     if (cluster.constraints().maxRestartDelay().isPositive() && isAwaitingRestart(fault)) {
-      throw new MissedException("the target has not been restarted yet");
+      throw new FaultMissedException("the target has not been restarted yet");
     }
     // Removals that can't be superseded would queue up faster than a server accepts them.
     if (fault.changesMembers() && cluster.completesRemovals() && reconciler.isChangingMembers()) {
-      throw new MissedException("an earlier membership change is still in progress");
+      throw new FaultMissedException("an earlier membership change is still in progress");
     }
     if (!fault.changesMembers() && isBacklogged(fault)) {
-      throw new MissedException("an earlier fault of this kind is still being healed");
+      throw new FaultMissedException("an earlier fault of this kind is still being healed");
     }
     List<Fault> all = new ArrayList<>(inForce.values());
     all.add(fault);
     DesiredState combined = reconciler.stateWith(all);
     if (combined.members().isEmpty()) {
-      throw new MissedException("no member would be left");
+      throw new FaultMissedException("no member would be left");
     }
 
     inForce.put(entry, fault);
@@ -465,17 +467,17 @@ public final class Nemesis {
   ///
   /// @param entry a [new ID][#newEntry]
   /// @return a future that completes when the fault is in force, was missed, or has failed
-  public CompletableFuture<Incident> inject(int entry, Fault fault) {
+  public CompletableFuture<FaultIncident> inject(int entry, Fault fault) {
     return inject(entry, fault, Runnable::run);
   }
 
   /// Like [#inject], but waits like a fault of the plan until the cluster can take it.
-  public CompletableFuture<Incident> injectWhenReady(int entry, Fault fault) {
+  public CompletableFuture<FaultIncident> injectWhenReady(int entry, Fault fault) {
     return inject(entry, fault, this::whenReady);
   }
 
-  private CompletableFuture<Incident> inject(int entry, Fault fault, Consumer<Runnable> when) {
-    CompletableFuture<Incident> result = new CompletableFuture<>();
+  private CompletableFuture<FaultIncident> inject(int entry, Fault fault, Consumer<Runnable> when) {
+    CompletableFuture<FaultIncident> result = new CompletableFuture<>();
     timeline.at(
         timeline.nowNanos(),
         () -> {
@@ -567,7 +569,7 @@ public final class Nemesis {
   }
 
   void report(int entry, FaultPhase phase, Fault fault, String detail) {
-    Incident incident = new Incident(timeline.nowNanos(), entry, phase, fault, detail);
+    FaultIncident incident = new FaultIncident(timeline.nowNanos(), entry, phase, fault, detail);
     Optional<FaultDescription> description =
         recorded.get(entry)
             ? Optional.empty()
@@ -589,7 +591,7 @@ public final class Nemesis {
     }
   }
 
-  private void complete(Incident incident) {
+  private void complete(FaultIncident incident) {
     Optional.ofNullable(awaited.remove((int) incident.entry()))
         .ifPresent(result -> result.accept(incident));
   }

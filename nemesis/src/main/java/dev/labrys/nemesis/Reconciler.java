@@ -47,7 +47,7 @@ final class Reconciler {
   private final Cluster cluster;
   private final List<NodeId> nodes;
   private final Timeline timeline;
-  private final EvidenceRecorder evidence;
+  private final FaultEffectRecorder evidence;
   private final AdminLog adminLog;
 
   /// The nodes whose last update failed.
@@ -91,7 +91,7 @@ final class Reconciler {
       Cluster cluster,
       List<NodeId> nodes,
       Timeline timeline,
-      EvidenceRecorder evidence,
+      FaultEffectRecorder evidence,
       AdminLog adminLog) {
     this.evidence = evidence;
     this.cluster = cluster;

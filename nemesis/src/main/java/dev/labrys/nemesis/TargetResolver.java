@@ -88,12 +88,12 @@ final class TargetResolver {
   /// Returns `fault` with its target resolved to node names.
   ///
   /// @throws MissedException if no node matches the target
-  Fault resolve(Fault fault, Optional<NodeId> leader) throws MissedException {
+  Fault resolve(Fault fault, Optional<NodeId> leader) throws FaultMissedException {
     return fault.kind().definition().resolution.resolve(this, fault, leader);
   }
 
   /// Resolves the target, if there is one.
-  Fault anyNodes(Fault fault, Optional<NodeId> leader) throws MissedException {
+  Fault anyNodes(Fault fault, Optional<NodeId> leader) throws FaultMissedException {
     if (fault.links().isEmpty()) {
       return fault.with(TARGET, Target.of(pick(fault.get(TARGET), leader)));
     }
@@ -106,30 +106,32 @@ final class TargetResolver {
   }
 
   /// Resolves the target to one of its nodes.
-  Fault oneNode(Fault fault, Optional<NodeId> leader) throws MissedException {
+  Fault oneNode(Fault fault, Optional<NodeId> leader) throws FaultMissedException {
     return fault.with(
         TARGET, Target.of(List.of(anyOf(List.copyOf(pick(fault.get(TARGET), leader))))));
   }
 
   /// Resolves a fault that concerns the whole cluster, whatever its target.
-  Fault allNodes(Fault fault, Optional<NodeId> leader) throws MissedException {
+  Fault allNodes(Fault fault, Optional<NodeId> leader) throws FaultMissedException {
     return anyNodes(fault.with(TARGET, Target.Role.ALL), leader);
   }
 
   /// Resolves a target that must spare at least one node.
-  Fault notAllNodes(Fault fault, Optional<NodeId> leader) throws MissedException {
+  Fault notAllNodes(Fault fault, Optional<NodeId> leader) throws FaultMissedException {
     Fault resolved = anyNodes(fault, leader);
     if (resolved.nodes().containsAll(nodes)) {
-      throw new MissedException("the fault would affect every node");
+      throw new FaultMissedException("the fault would affect every node");
     }
     return resolved;
   }
 
-  private Collection<NodeId> pick(Target target, Optional<NodeId> leader) throws MissedException {
+  private Collection<NodeId> pick(Target target, Optional<NodeId> leader)
+      throws FaultMissedException {
     return switch (target) {
       case Target.Named(SortedSet<NodeId> named) -> named;
       case Target.Role role -> pick(role, leader);
-      case Target.Scoped _ -> throw new MissedException("this cluster reports no roles or groups");
+      case Target.Scoped _ ->
+          throw new FaultMissedException("this cluster reports no roles or groups");
       case Target.Drawn(List<Target.Choice> choices) -> pick(draw(choices), leader);
     };
   }
@@ -150,14 +152,14 @@ final class TargetResolver {
   }
 
   /// Returns the nodes of a role, the leader first if it includes the leader.
-  List<NodeId> pick(Target.Role role, Optional<NodeId> leader) throws MissedException {
+  List<NodeId> pick(Target.Role role, Optional<NodeId> leader) throws FaultMissedException {
     int majority = nodes.size() / 2 + 1;
     return switch (role) {
       case ONE -> shuffled().subList(0, 1);
       case MINORITY -> shuffled().subList(0, minority(nodes.size()));
       case MAJORITY -> shuffled().subList(0, majority);
       case ACTOR, PEER ->
-          throw new MissedException("no enclosing step has waited for a step or a situation");
+          throw new FaultMissedException("no enclosing step has waited for a step or a situation");
       case ALL -> nodes;
       case LEADER -> List.of(requireLeader(leader));
       case FOLLOWERS -> withFirst(requireLeader(leader)).subList(1, nodes.size());
@@ -169,14 +171,14 @@ final class TargetResolver {
     };
   }
 
-  private static NodeId requireLeader(Optional<NodeId> leader) throws MissedException {
-    return leader.orElseThrow(() -> new MissedException("there is no leader"));
+  private static NodeId requireLeader(Optional<NodeId> leader) throws FaultMissedException {
+    return leader.orElseThrow(() -> new FaultMissedException("there is no leader"));
   }
 
-  private List<NodeId> withFirst(NodeId first) throws MissedException {
+  private List<NodeId> withFirst(NodeId first) throws FaultMissedException {
     List<NodeId> order = shuffled();
     if (!order.remove(first) || order.isEmpty()) {
-      throw new MissedException("there is no node other than " + first);
+      throw new FaultMissedException("there is no node other than " + first);
     }
     order.addFirst(first);
     return order;
@@ -189,7 +191,7 @@ final class TargetResolver {
   }
 
   /// Resolves the target to a single node other than the leader.
-  Fault follower(Fault fault, Optional<NodeId> leader) throws MissedException {
+  Fault follower(Fault fault, Optional<NodeId> leader) throws FaultMissedException {
     NodeId from = requireLeader(leader);
     Target drawn =
         fault.get(TARGET) instanceof Target.Drawn(List<Target.Choice> choices)
@@ -200,16 +202,17 @@ final class TargetResolver {
     // The leader can't be the target of a transfer, so `one` means any other node.
     others.retainAll(drawn == Target.Role.ONE ? nodes : pick(drawn, leader));
     if (others.isEmpty()) {
-      throw new MissedException("the target contains only the current leader %s".formatted(from));
+      throw new FaultMissedException(
+          "the target contains only the current leader %s".formatted(from));
     }
     return fault.with(TARGET, Target.of(others.subList(0, 1)));
   }
 
   /// Assigns the nodes to `layout` at random, and returns the resulting cut.
-  Fault split(SplitLayout layout) throws MissedException {
+  Fault split(SplitLayout layout) throws FaultMissedException {
     List<Link> cuts = layout.cuts(shuffled());
     if (cuts.isEmpty()) {
-      throw new MissedException(
+      throw new FaultMissedException(
           "this layout cuts no link in a cluster of size %d".formatted(nodes.size()));
     }
     return FaultKind.CUT.with(FaultOption.LINKS, new LinkSet(cuts));

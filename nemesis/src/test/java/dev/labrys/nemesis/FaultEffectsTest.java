@@ -34,7 +34,7 @@ final class FaultEffectsTest {
   @EnumSource(
       mode = EnumSource.Mode.EXCLUDE,
       names = {"COMMAND", "UPGRADE", "DOWNGRADE", "FLAP"})
-  void declaresTheEffectsOfItsDesiredState(FaultKind kind) throws MissedException {
+  void declaresTheEffectsOfItsDesiredState(FaultKind kind) throws FaultMissedException {
     TargetResolver targets = new TargetResolver(NODES, new Seed(1).stream("targets"));
     for (Fault fault : variants(kind)) {
       assertThat(fault.isEvent()).isEqualTo(kind.definition().request.isPresent());

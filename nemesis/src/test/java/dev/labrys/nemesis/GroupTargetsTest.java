@@ -51,7 +51,7 @@ final class GroupTargetsTest {
     "minority-with-leader@shard.1, b1",
     "leader@quorum/b5, b5 c2"
   })
-  void resolvesWithinItsScope(String target, String expected) throws MissedException {
+  void resolvesWithinItsScope(String target, String expected) throws FaultMissedException {
     groups.refresh();
     Set<String> resolved = new TreeSet<>();
     for (int i = 0; i < 100; i++) {
@@ -62,7 +62,7 @@ final class GroupTargetsTest {
   }
 
   @Test
-  void clusterWithItsOwnLeaderKeepsPlainTargets() throws MissedException {
+  void clusterWithItsOwnLeaderKeepsPlainTargets() throws FaultMissedException {
     groups.refresh();
 
     assertThat(groups.narrow(kill("leader"), true)).isEqualTo(kill("leader"));
@@ -77,7 +77,7 @@ final class GroupTargetsTest {
   }
 
   @Test
-  void existingClusterKeepsTheQuorumOfEachGroup() throws MissedException {
+  void existingClusterKeepsTheQuorumOfEachGroup() throws FaultMissedException {
     groups.refresh();
     groups.requireQuorums(
         DesiredState.of(cluster.nodes(), List.of(kill("c1+b1"))), cluster.nodes());
@@ -94,7 +94,7 @@ final class GroupTargetsTest {
   }
 
   @Test
-  void nodeThatNoLongerReportsAGroupIsNoMember() throws MissedException {
+  void nodeThatNoLongerReportsAGroupIsNoMember() throws FaultMissedException {
     groups.refresh();
     cluster.empty.add("c1");
     groups.refresh();

@@ -25,7 +25,7 @@ final class LinkFaultsTest {
 
   private final Set<String> sent = new TreeSet<>();
   private final Set<String> arrived = new TreeSet<>();
-  private final List<Incident> incidents = new ArrayList<>();
+  private final List<FaultIncident> incidents = new ArrayList<>();
   private final Simulation simulation = Simulations.start(5, new Seed(3), new LinkObserver());
   private final SimCluster cluster = new SimCluster(simulation);
 

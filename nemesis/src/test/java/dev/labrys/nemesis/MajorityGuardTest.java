@@ -23,7 +23,7 @@ final class MajorityGuardTest {
 
   private final Simulation simulation = Simulations.start(3, new Seed(3));
   private final UnreliableCluster cluster = new UnreliableCluster(new SimCluster(simulation));
-  private final List<Incident> incidents = new ArrayList<>();
+  private final List<FaultIncident> incidents = new ArrayList<>();
 
   private void play(String... lines) {
     cluster.protectMajority();
@@ -40,7 +40,7 @@ final class MajorityGuardTest {
   private List<String> missed() {
     return incidents.stream()
         .filter(incident -> incident.phase() == FaultPhase.MISSED)
-        .map(Incident::detail)
+        .map(FaultIncident::detail)
         .toList();
   }
 
@@ -52,7 +52,7 @@ final class MajorityGuardTest {
     cluster.act(NodeAction.KILL, N3);
     // The first fault waits for half a minute, which also postpones the second.
     simulation.run(28 * SECOND);
-    assertThat(incidents).extracting(Incident::phase).containsExactly(FaultPhase.MISSED);
+    assertThat(incidents).extracting(FaultIncident::phase).containsExactly(FaultPhase.MISSED);
     assertThat(missed()).containsExactly("n3 does not answer");
 
     cluster.act(NodeAction.START, N3);

@@ -19,7 +19,7 @@ final class MembersTest {
   private final Simulations.Voters voters = new Simulations.Voters();
   private final Simulation simulation = Simulations.start(5, new Seed(11), voters);
   private final SimCluster cluster = new SimCluster(simulation);
-  private final List<Incident> incidents = new ArrayList<>();
+  private final List<FaultIncident> incidents = new ArrayList<>();
   private final Nemesis nemesis =
       new Nemesis(
           cluster,
@@ -30,7 +30,7 @@ final class MembersTest {
           incidents::add);
 
   private List<FaultPhase> phases() {
-    return incidents.stream().map(Incident::phase).toList();
+    return incidents.stream().map(FaultIncident::phase).toList();
   }
 
   private void play(String... lines) {

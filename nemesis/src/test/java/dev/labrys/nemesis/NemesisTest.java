@@ -77,7 +77,7 @@ final class NemesisTest {
 
   private final Simulation simulation = Simulations.start(5, new Seed(3));
   private final UnreliableCluster cluster = new UnreliableCluster(new SimCluster(simulation));
-  private final List<Incident> incidents = new ArrayList<>();
+  private final List<FaultIncident> incidents = new ArrayList<>();
   private final List<Entry> recorded = new ArrayList<>();
   private final Nemesis nemesis = nemesis(cluster);
 
@@ -99,7 +99,7 @@ final class NemesisTest {
   }
 
   private List<FaultPhase> phases() {
-    return incidents.stream().map(Incident::phase).toList();
+    return incidents.stream().map(FaultIncident::phase).toList();
   }
 
   private void play(String... lines) {
@@ -129,7 +129,7 @@ final class NemesisTest {
     play("1s..2s kill:target=n1", "2s..3s kill:target=n1");
     simulation.run(4 * SECOND);
 
-    assertThat(incidents).extracting(Incident::entry).contains(0L, 1L).isSorted();
+    assertThat(incidents).extracting(FaultIncident::entry).contains(0L, 1L).isSorted();
   }
 
   @ParameterizedTest
@@ -232,10 +232,13 @@ final class NemesisTest {
 
     assertThat(incidents)
         .containsExactly(
-            new Incident(2 * SECOND, 0, FaultPhase.BEGINS, Fault.parse("cut:links=n2>n1"), ""),
-            new Incident(2 * SECOND, 0, FaultPhase.IN_FORCE, Fault.parse("cut:links=n2>n1"), ""),
-            new Incident(4 * SECOND, 0, FaultPhase.HEALING, Fault.parse("cut:links=n2>n1"), ""),
-            new Incident(4 * SECOND, 0, FaultPhase.HEALED, Fault.parse("cut:links=n2>n1"), ""));
+            new FaultIncident(2 * SECOND, 0, FaultPhase.BEGINS, Fault.parse("cut:links=n2>n1"), ""),
+            new FaultIncident(
+                2 * SECOND, 0, FaultPhase.IN_FORCE, Fault.parse("cut:links=n2>n1"), ""),
+            new FaultIncident(
+                4 * SECOND, 0, FaultPhase.HEALING, Fault.parse("cut:links=n2>n1"), ""),
+            new FaultIncident(
+                4 * SECOND, 0, FaultPhase.HEALED, Fault.parse("cut:links=n2>n1"), ""));
     assertThat(changes(recorded).getFirst().fault())
         .contains(
             new FaultDescription(
@@ -274,11 +277,14 @@ final class NemesisTest {
     simulation.run(3 * SECOND);
 
     assertThat(phases()).containsExactly(FaultPhase.MISSED, FaultPhase.MISSED);
-    assertThat(incidents).extracting(Incident::detail).element(0).isEqualTo("there is no leader");
+    assertThat(incidents)
+        .extracting(FaultIncident::detail)
+        .element(0)
+        .isEqualTo("there is no leader");
     assertThat(incidents.getLast().detail()).contains("not packets");
     assertThat(changes(recorded))
         .extracting(Entry.FaultChanged::detail)
-        .isEqualTo(incidents.stream().map(Incident::detail).toList());
+        .isEqualTo(incidents.stream().map(FaultIncident::detail).toList());
   }
 
   @Test
@@ -305,7 +311,7 @@ final class NemesisTest {
 
     simulation.run(2 * SECOND);
 
-    assertThat(incidents).extracting(Incident::detail).containsExactly("there is no leader");
+    assertThat(incidents).extracting(FaultIncident::detail).containsExactly("there is no leader");
   }
 
   @Test
@@ -514,7 +520,7 @@ final class NemesisTest {
     Plan replay = Plan.replay(recorder.events().faults());
 
     Simulation again = Simulations.start(5, new Seed(3));
-    List<Incident> repeated = new ArrayList<>();
+    List<FaultIncident> repeated = new ArrayList<>();
     SimCluster second = new SimCluster(again);
     Nemesis replayed =
         new Nemesis(
@@ -553,7 +559,7 @@ final class NemesisTest {
     private final Simulation simulation;
     private final SimCluster cluster;
     private final List<Entry> recorded = new ArrayList<>();
-    private final List<Incident> incidents = new ArrayList<>();
+    private final List<FaultIncident> incidents = new ArrayList<>();
 
     Trial(int round) {
       seed = new Seed(round);
@@ -604,7 +610,7 @@ final class NemesisTest {
     }
 
     String text() {
-      return incidents.stream().map(Incident::toString).collect(Collectors.joining("\n"));
+      return incidents.stream().map(FaultIncident::toString).collect(Collectors.joining("\n"));
     }
   }
 
@@ -630,7 +636,7 @@ final class NemesisTest {
     pauseFromOneToThreeSeconds(new SlowTimeline(new SimTimeline(simulation)));
 
     assertThat(incidents)
-        .extracting(Incident::phase)
+        .extracting(FaultIncident::phase)
         .containsExactly(
             FaultPhase.BEGINS, FaultPhase.IN_FORCE, FaultPhase.HEALING, FaultPhase.HEALED);
     assertThat(incidents.get(1).timeNanos())
@@ -643,7 +649,7 @@ final class NemesisTest {
     pauseFromOneToThreeSeconds(new StalledTimeline(new SimTimeline(simulation), 2 * SECOND));
 
     assertThat(incidents)
-        .extracting(Incident::timeNanos)
+        .extracting(FaultIncident::timeNanos)
         .containsExactly(2 * SECOND, 2 * SECOND, 4 * SECOND, 4 * SECOND);
   }
 

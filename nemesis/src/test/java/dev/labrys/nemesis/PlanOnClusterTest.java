@@ -3,7 +3,7 @@ package dev.labrys.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Action;
-import dev.labrys.cluster.Operations;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
@@ -234,28 +234,30 @@ final class PlanOnClusterTest {
 
     assertThat(trial.text().lines())
         .containsExactly(
-            new Incident(
+            new FaultIncident(
                     3 * SECOND,
                     0,
                     FaultPhase.MISSED,
                     Fault.parse("kill:target=all"),
                     "operations=1000000 was not observed within 3s")
                 .toString(),
-            new Incident(3 * SECOND, 1, FaultPhase.BEGINS, Fault.parse("pause:target=n1"), "")
+            new FaultIncident(3 * SECOND, 1, FaultPhase.BEGINS, Fault.parse("pause:target=n1"), "")
                 .toString(),
-            new Incident(3 * SECOND, 1, FaultPhase.IN_FORCE, Fault.parse("pause:target=n1"), "")
+            new FaultIncident(
+                    3 * SECOND, 1, FaultPhase.IN_FORCE, Fault.parse("pause:target=n1"), "")
                 .toString(),
-            new Incident(4 * SECOND, 1, FaultPhase.HEALING, Fault.parse("pause:target=n1"), "")
+            new FaultIncident(4 * SECOND, 1, FaultPhase.HEALING, Fault.parse("pause:target=n1"), "")
                 .toString(),
-            new Incident(4 * SECOND, 1, FaultPhase.HEALED, Fault.parse("pause:target=n1"), "")
+            new FaultIncident(4 * SECOND, 1, FaultPhase.HEALED, Fault.parse("pause:target=n1"), "")
                 .toString(),
-            new Incident(6 * SECOND, 2, FaultPhase.BEGINS, Fault.parse("pause:target=n3"), "")
+            new FaultIncident(6 * SECOND, 2, FaultPhase.BEGINS, Fault.parse("pause:target=n3"), "")
                 .toString(),
-            new Incident(6 * SECOND, 2, FaultPhase.IN_FORCE, Fault.parse("pause:target=n3"), "")
+            new FaultIncident(
+                    6 * SECOND, 2, FaultPhase.IN_FORCE, Fault.parse("pause:target=n3"), "")
                 .toString(),
-            new Incident(7 * SECOND, 2, FaultPhase.HEALING, Fault.parse("pause:target=n3"), "")
+            new FaultIncident(7 * SECOND, 2, FaultPhase.HEALING, Fault.parse("pause:target=n3"), "")
                 .toString(),
-            new Incident(7 * SECOND, 2, FaultPhase.HEALED, Fault.parse("pause:target=n3"), "")
+            new FaultIncident(7 * SECOND, 2, FaultPhase.HEALED, Fault.parse("pause:target=n3"), "")
                 .toString());
     assertThat(trial.ends).containsExactly(7 * SECOND);
   }
@@ -304,7 +306,7 @@ final class PlanOnClusterTest {
 
   /// A cluster that runs under the faults of a plan.
   private static final class Trial {
-    private final List<Incident> incidents = new ArrayList<>();
+    private final List<FaultIncident> incidents = new ArrayList<>();
     private final List<Long> ends = new ArrayList<>();
     private final Simulation simulation;
     private final UnreliableCluster cluster;
@@ -327,7 +329,8 @@ final class PlanOnClusterTest {
 
       for (int client = 0; client < 4; client++) {
         call(
-            new SimClient(simulation, raft, Operations.KEY_VALUE, client + 1, false, 5 * SECOND),
+            new SimClient(
+                simulation, raft, SupportedOperations.KEY_VALUE, client + 1, false, 5 * SECOND),
             client);
       }
       nemesis =
@@ -360,12 +363,12 @@ final class PlanOnClusterTest {
     List<Long> times(FaultPhase phase) {
       return incidents.stream()
           .filter(each -> each.phase() == phase)
-          .map(Incident::timeNanos)
+          .map(FaultIncident::timeNanos)
           .toList();
     }
 
     String text() {
-      return incidents.stream().map(Incident::toString).collect(Collectors.joining("\n"));
+      return incidents.stream().map(FaultIncident::toString).collect(Collectors.joining("\n"));
     }
 
     void assertHealed() {

@@ -151,11 +151,14 @@ final class RandomFaultsTest {
     RandomFaults kill = one("kill");
     RandomFaults pause = one("pause");
 
-    assertThat(Feasible.of(List.of(kill), Capabilities.none().with(Capability.KILL)).faults())
+    assertThat(
+            FaultFeasibility.of(List.of(kill), Capabilities.none().with(Capability.KILL)).faults())
         .containsExactly(kill);
     assertThat(pause.faults()).allMatch(fault -> fault.needs().equals(Set.of(Capability.PAUSE)));
-    assertThat(Feasible.of(List.of(pause), Capabilities.none()).faults()).isEmpty();
-    assertThat(Feasible.of(List.of(pause), Capabilities.none().with(Capability.PAUSE)).faults())
+    assertThat(FaultFeasibility.of(List.of(pause), Capabilities.none()).faults()).isEmpty();
+    assertThat(
+            FaultFeasibility.of(List.of(pause), Capabilities.none().with(Capability.PAUSE))
+                .faults())
         .containsExactly(pause);
   }
 

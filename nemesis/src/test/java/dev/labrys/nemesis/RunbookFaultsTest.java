@@ -40,7 +40,7 @@ final class RunbookFaultsTest {
 
   private final Simulation simulation = Simulations.start(3, new Seed(3));
   private final UnreliableCluster cluster = new UnreliableCluster(new SimCluster(simulation));
-  private final List<Incident> incidents = new ArrayList<>();
+  private final List<FaultIncident> incidents = new ArrayList<>();
   private final List<Entry> recorded = new ArrayList<>();
   private final List<String> log = new ArrayList<>();
 
@@ -58,7 +58,7 @@ final class RunbookFaultsTest {
         .containsExactly(
             new Entry.RolloutEnded("upgrade", true), new Entry.RolloutEnded("downgrade", true));
     assertThat(incidents)
-        .extracting(Incident::phase)
+        .extracting(FaultIncident::phase)
         .containsExactlyElementsOf(
             Collections.nCopies(6, List.of(BEGINS, IN_FORCE, HEALING, HEALED)).stream()
                 .flatMap(List::stream)
@@ -236,7 +236,7 @@ final class RunbookFaultsTest {
   private List<FaultPhase> phases(FaultKind kind) {
     return incidents.stream()
         .filter(each -> each.fault().kind() == kind)
-        .map(Incident::phase)
+        .map(FaultIncident::phase)
         .toList();
   }
 

@@ -29,7 +29,7 @@ final class TargetResolverTest {
     return IntStream.rangeClosed(1, count).mapToObj(NodeId::numbered).toList();
   }
 
-  private Fault take(int nodes, String fault, int round) throws MissedException {
+  private Fault take(int nodes, String fault, int round) throws FaultMissedException {
     return new TargetResolver(nodes(nodes), seed.stream(fault + round))
         .resolve(Fault.parse(fault), Optional.of(N3));
   }
@@ -50,7 +50,7 @@ final class TargetResolverTest {
     "minority-without-leader, 5, 2",
     "minority-with-leader, 5, 2"
   })
-  void resolvesRolesToNodes(String role, int nodes, int hit) throws MissedException {
+  void resolvesRolesToNodes(String role, int nodes, int hit) throws FaultMissedException {
     Set<Set<NodeId>> drawn = new HashSet<>();
     for (int round = 0; round < ROUNDS; round++) {
       Fault aimed = take(nodes, "kill:target=" + role, round);
@@ -79,7 +79,7 @@ final class TargetResolverTest {
 
     assertThat(fault.needsLeader()).isTrue();
     assertThatThrownBy(() -> resolver.resolve(fault, Optional.empty()))
-        .isInstanceOf(MissedException.class)
+        .isInstanceOf(FaultMissedException.class)
         .hasMessage("there is no leader");
   }
 
@@ -90,7 +90,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void drawsTargetsByWeight() throws MissedException {
+  void drawsTargetsByWeight() throws FaultMissedException {
     int leaders = 0;
     int pairs = 0;
     for (int round = 0; round < 1_000; round++) {
@@ -106,7 +106,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void transfersLeadershipToAnotherNode() throws MissedException {
+  void transfersLeadershipToAnotherNode() throws FaultMissedException {
     Set<NodeId> led = new HashSet<>();
     for (int round = 0; round < ROUNDS; round++) {
       led.addAll(take(5, "transfer:target=one", round).nodes());
@@ -114,16 +114,20 @@ final class TargetResolverTest {
     }
 
     assertThat(led).hasSize(4).doesNotContain(N3);
-    assertThatThrownBy(() -> take(5, "transfer:target=n3", 0)).isInstanceOf(MissedException.class);
-    assertThatThrownBy(() -> take(3, "remove:target=all", 0)).isInstanceOf(MissedException.class);
+    assertThatThrownBy(() -> take(5, "transfer:target=n3", 0))
+        .isInstanceOf(FaultMissedException.class);
+    assertThatThrownBy(() -> take(3, "remove:target=all", 0))
+        .isInstanceOf(FaultMissedException.class);
   }
 
   @Test
   void isolatingAllNodesIsMissed() {
     assertThatThrownBy(() -> take(3, "isolate:target=all,direction=both", 0))
-        .isInstanceOf(MissedException.class);
-    assertThatThrownBy(() -> take(1, "split:layout=halves", 0)).isInstanceOf(MissedException.class);
-    assertThatThrownBy(() -> take(2, "split:layout=chain", 0)).isInstanceOf(MissedException.class);
+        .isInstanceOf(FaultMissedException.class);
+    assertThatThrownBy(() -> take(1, "split:layout=halves", 0))
+        .isInstanceOf(FaultMissedException.class);
+    assertThatThrownBy(() -> take(2, "split:layout=chain", 0))
+        .isInstanceOf(FaultMissedException.class);
   }
 
   /// For each layout and cluster size: the number of cut links, and how many nodes each node can
@@ -143,7 +147,7 @@ final class TargetResolverTest {
     "pairs, 3, 2, 2 2 3"
   })
   void layoutsCutExpectedLinks(String layout, int count, int links, String heard)
-      throws MissedException {
+      throws FaultMissedException {
     for (int round = 0; round < ROUNDS; round++) {
       SortedMap<NodeId, SortedSet<NodeId>> deafTo = split(layout, count, round);
 
@@ -159,7 +163,7 @@ final class TargetResolverTest {
   }
 
   private SortedMap<NodeId, SortedSet<NodeId>> split(String layout, int count, int round)
-      throws MissedException {
+      throws FaultMissedException {
     return deafTo(take(count, "split:layout=" + layout, round));
   }
 
@@ -175,7 +179,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void eachNodeInAMajoritiesRingSeesADifferentMajority() throws MissedException {
+  void eachNodeInAMajoritiesRingSeesADifferentMajority() throws FaultMissedException {
     for (int round = 0; round < ROUNDS; round++) {
       SortedMap<NodeId, SortedSet<NodeId>> deafTo = split("majorities-ring", 5, round);
 
@@ -190,7 +194,7 @@ final class TargetResolverTest {
   }
 
   @Test
-  void differentDrawsGiveDifferentSplits() throws MissedException {
+  void differentDrawsGiveDifferentSplits() throws FaultMissedException {
     Set<Fault> drawn = new HashSet<>();
     for (int round = 0; round < ROUNDS; round++) {
       drawn.add(take(5, "split:layout=halves", round));

@@ -74,7 +74,7 @@ final class Adversary {
   private static final int RACE_NANOS = 2_000_000;
 
   private final Simulation simulation;
-  private final Situations situations;
+  private final SituationDetector situations;
   private final Tactics tactics;
   private final HeldMessages held;
   private final boolean canRequest;
@@ -112,7 +112,7 @@ final class Adversary {
   }
 
   /// @param canRequest whether nodes understand `get` and `put`
-  Adversary(Simulation simulation, Situations situations, boolean canRequest) {
+  Adversary(Simulation simulation, SituationDetector situations, boolean canRequest) {
     this.simulation = simulation;
     this.situations = situations;
     this.canRequest = canRequest;

@@ -2,10 +2,10 @@ package dev.labrys.simulator;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.AsyncClient;
-import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.cluster.keyvalue.KeyValueStep;
-import dev.labrys.cluster.keyvalue.OwnRequest;
+import dev.labrys.cluster.keyvalue.NativeModelRequest;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.Access;
@@ -20,13 +20,14 @@ import java.util.function.Function;
 
 /// Sends an action of one of the system's own models as a single request, and builds any other from
 /// `get`, `put` and `cas`.
-record KeyValueProtocol(Transport transport, Operations operations) implements AsyncClient {
+record KeyValueProtocol(Transport transport, SupportedOperations operations)
+    implements AsyncClient {
   private static final String ABSENT = "-";
 
   @Override
   public void invoke(Action action, Consumer<Reply> then) {
     if (operations.models().contains(action.model())) {
-      OwnRequest request = new OwnRequest(action, "");
+      NativeModelRequest request = new NativeModelRequest(action, "");
       send(
           action.access() == Access.READ ? RequestKind.READ : RequestKind.WRITE,
           request.text(),
@@ -37,7 +38,7 @@ record KeyValueProtocol(Transport transport, Operations operations) implements A
     }
   }
 
-  private static Value result(OwnRequest request, String reply) {
+  private static Value result(NativeModelRequest request, String reply) {
     return request
         .result(reply)
         .orElseThrow(() ->

@@ -4,8 +4,8 @@ import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.os.Devices;
 import dev.labrys.simulator.os.file.Change;
-import dev.labrys.simulator.os.file.Durability;
 import dev.labrys.simulator.os.file.Journal;
+import dev.labrys.simulator.os.file.PowerLossPolicy;
 import dev.labrys.simulator.os.file.Volume;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -35,7 +35,10 @@ public final class NodeDevices implements Devices {
   ///
   /// @param powerLoss the file system, if the node has lost power since its last start
   public void mount(
-      Volume volume, Input.Start start, Optional<Durability> powerLoss, RandomGenerator random) {
+      Volume volume,
+      Input.Start start,
+      Optional<PowerLossPolicy> powerLoss,
+      RandomGenerator random) {
     List<Change> journal = Journal.decode(start.files().getOrDefault(JOURNAL, new byte[0]));
     List<Change> survivors =
         powerLoss.map(model -> model.survivors(journal, random)).orElse(journal);

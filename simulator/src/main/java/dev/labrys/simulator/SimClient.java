@@ -2,8 +2,8 @@ package dev.labrys.simulator;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.AsyncClient;
-import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.api.SimulatedSystem;
@@ -69,7 +69,7 @@ public final class SimClient implements AsyncClient {
   public SimClient(
       Simulation simulation,
       SimulatedSystem system,
-      Operations operations,
+      SupportedOperations operations,
       int firstNode,
       boolean readsFromFirstNode,
       long timeoutNanos) {

@@ -4,9 +4,9 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.history.record.node.Envelope;
-import dev.labrys.history.record.node.Limit;
 import dev.labrys.history.record.node.LimitException;
 import dev.labrys.history.record.node.Observer;
+import dev.labrys.history.record.node.RunawayLimit;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
@@ -520,7 +520,7 @@ public final class SimNode {
     if (timer == null) {
       if (timers.size() >= simulation.underLoad(MAX_TIMERS)) {
         throw new LimitException(
-            Limit.TIMERS,
+            RunawayLimit.TIMERS,
             number,
             "n%d has more than %,d pending timers".formatted(number, timers.size()));
       }

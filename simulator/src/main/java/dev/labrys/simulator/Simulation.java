@@ -3,9 +3,9 @@ package dev.labrys.simulator;
 import dev.labrys.cluster.Timeline;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.node.AdapterException;
-import dev.labrys.history.record.node.Limit;
 import dev.labrys.history.record.node.LimitException;
 import dev.labrys.history.record.node.Observer;
+import dev.labrys.history.record.node.RunawayLimit;
 import dev.labrys.history.record.node.Situation;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
@@ -46,8 +46,8 @@ import java.util.stream.IntStream;
 /// 4. The network schedules the arrival of the acknowledgment at the leader.
 ///
 /// Other tasks may run between these steps, so a power loss before the third one can lose the
-/// entry. [Observer]s see every input and output. One of them, [Situations], detects the states for
-/// which plans and the [Adversary] wait.
+/// entry. [Observer]s see every input and output. One of them, [SituationDetector], detects the
+/// states for which plans and the [Adversary] wait.
 ///
 /// Every method that advances time or starts a node throws a [ViolationException] if an observer
 /// detects a violation, a [LimitException] if the nodes run away, and an [AdapterException] if one
@@ -73,7 +73,7 @@ public final class Simulation implements AutoCloseable {
 
   private final List<SimNode> nodes = new ArrayList<>();
   private final SimNetwork network;
-  private final Situations situations;
+  private final SituationDetector situations;
   private final Adversary adversary;
 
   private BiConsumer<Integer, String> onCrash =
@@ -112,7 +112,7 @@ public final class Simulation implements AutoCloseable {
       nodes.add(new SimNode(this, number));
     }
     this.network = new SimNetwork(this, size);
-    this.situations = new Situations(this);
+    this.situations = new SituationDetector(this);
     this.adversary = new Adversary(this, situations, system.client((_, _, _) -> {}).isEmpty());
     observers.add(situations);
     this.adapter = system.open();
@@ -239,7 +239,7 @@ public final class Simulation implements AutoCloseable {
     return features.contains(Feature.PROCESS) ? Optional.of(adapter) : Optional.empty();
   }
 
-  Situations situations() {
+  SituationDetector situations() {
     return situations;
   }
 
@@ -285,7 +285,7 @@ public final class Simulation implements AutoCloseable {
     }
     if (++stepsInWindow > underLoad(MAX_STEPS_PER_WINDOW)) {
       throw new LimitException(
-          Limit.INPUTS,
+          RunawayLimit.INPUTS,
           node,
           "a storm of messages or timers caused %,d inputs within 100 ms of virtual time\nthe last input: %s"
               .formatted(stepsInWindow, Trace.line(nowNanos(), node, input).toString().strip()));

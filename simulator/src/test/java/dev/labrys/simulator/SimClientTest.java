@@ -4,7 +4,7 @@ import static dev.labrys.simulator.ScriptedSystem.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Action;
-import dev.labrys.cluster.Operations;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.sdk.node.Input;
@@ -23,7 +23,7 @@ final class SimClientTest {
 
   private final ScriptedSystem system = new ScriptedSystem(1);
   private final SimClient client =
-      new SimClient(system.simulation, system, Operations.KEY_VALUE, 1, false, 5 * SECOND);
+      new SimClient(system.simulation, system, SupportedOperations.KEY_VALUE, 1, false, 5 * SECOND);
 
   /// Makes n1 respond with `first`, and the other nodes succeed.
   private void respond(LongFunction<List<Output>> first) {
@@ -95,7 +95,12 @@ final class SimClientTest {
   void sendsOwnOperationAsOneRequest() {
     SimClient own =
         new SimClient(
-            system.simulation, system, Operations.of(List.of("seats")), 1, false, 5 * SECOND);
+            system.simulation,
+            system,
+            SupportedOperations.of(List.of("seats")),
+            1,
+            false,
+            5 * SECOND);
     respond(id -> List.of(Output.Reply.ok(id, "[7, true]")));
 
     assertThat(invoke(own, new Action("seats", "book", Value.of(3), Value.of(7))))
@@ -118,7 +123,8 @@ final class SimClientTest {
   @Test
   void pinnedClientStartsEveryReadAtItsOwnNode() {
     SimClient pinned =
-        new SimClient(system.simulation, system, Operations.KEY_VALUE, 1, true, 5 * SECOND);
+        new SimClient(
+            system.simulation, system, SupportedOperations.KEY_VALUE, 1, true, 5 * SECOND);
     respond(id -> List.of(Output.Reply.redirect(id, 3)));
 
     invoke(pinned, WRITE);

@@ -1,6 +1,6 @@
 package dev.labrys.cluster;
 
-import dev.labrys.history.record.Milestone;
+import dev.labrys.history.record.ServerMilestone;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /// The lines by which the log of a node shows milestones.
-public record LogPatterns(Map<Milestone, Pattern> patterns) {
+public record LogPatterns(Map<ServerMilestone, Pattern> patterns) {
   public LogPatterns {
     patterns = Map.copyOf(patterns);
   }
 
   /// Returns the number of matching lines for each milestone that has a pattern.
-  public SortedMap<Milestone, Long> count(Path log) throws IOException {
-    SortedMap<Milestone, Long> counts = new TreeMap<>();
+  public SortedMap<ServerMilestone, Long> count(Path log) throws IOException {
+    SortedMap<ServerMilestone, Long> counts = new TreeMap<>();
     patterns.keySet().forEach(milestone -> counts.put(milestone, 0L));
     // Unlike Files.lines, this tolerates arbitrary bytes.
     try (BufferedReader reader =
@@ -34,7 +34,7 @@ public record LogPatterns(Map<Milestone, Pattern> patterns) {
   }
 
   /// Adds one line to the counts.
-  public void count(String line, Map<Milestone, Long> counts) {
+  public void count(String line, Map<ServerMilestone, Long> counts) {
     patterns.forEach((milestone, pattern) ->
         counts.merge(milestone, pattern.matcher(line).find() ? 1L : 0L, Long::sum));
   }

@@ -18,10 +18,11 @@ public record SystemSettings(
     String image,
     String keyPrefix,
     Credentials credentials,
-    Extensions extensions) {
+    UserExtensions extensions) {
   /// Returns the default settings.
   public static SystemSettings of(Deployment deployment) {
-    return new SystemSettings(deployment, Settings.NONE, "", "", Credentials.NONE, Extensions.NONE);
+    return new SystemSettings(
+        deployment, Settings.NONE, "", "", Credentials.NONE, UserExtensions.NONE);
   }
 
   public SystemSettings with(Settings other) {

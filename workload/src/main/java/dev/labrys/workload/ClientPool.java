@@ -159,7 +159,7 @@ public final class ClientPool implements AutoCloseable {
         IntStream.range(0, clients.size())
             .mapToObj(number ->
                 growth.wrap(
-                    new BlockingClient(clients.get(number), timeline),
+                    new BlockingClientAdapter(clients.get(number), timeline),
                     timeout(timeout, number, clients.size())))
             .toList(),
         timeline,

@@ -103,7 +103,7 @@ public interface Generator {
 
   /// Returns a generator that emits `actions` once each, in order.
   static Generator each(List<Action> actions) {
-    return new Each(List.copyOf(actions), 0);
+    return new ActionListGenerator(List.copyOf(actions), 0);
   }
 
   /// Returns an endless generator that asks `next` for each action. It has no final reads; see
@@ -135,7 +135,7 @@ public interface Generator {
 
   /// Returns a generator that runs `script` on keys that rotate according to `plan`.
   static Generator keyed(KeyPlan plan, KeyedScript script) {
-    return Rotation.of(plan, script);
+    return KeyRotatingGenerator.of(plan, script);
   }
 
   /// Returns the actions of a finite generator that never waits, such as the final reads.
@@ -159,12 +159,12 @@ public interface Generator {
     if (actions < 0) {
       throw new IllegalArgumentException("limit must be at least 0, not " + actions);
     }
-    return new Limit(actions, this);
+    return new LimitedGenerator(actions, this);
   }
 
   /// Returns the actions of this generator that match the predicate. It must keep matching, or end.
   default Generator only(Predicate<Action> predicate) {
-    return new Filter(predicate, this);
+    return new FilteredGenerator(predicate, this);
   }
 
   /// Returns a generator that is rate-limited to `pace`, with the first action due immediately.

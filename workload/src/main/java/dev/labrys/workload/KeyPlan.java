@@ -15,7 +15,7 @@ import dev.labrys.history.PublicApi;
 /// @param skew the distribution from which keys are chosen
 @PublicApi
 public record KeyPlan(
-    int keys, int clientsPerKey, int actionsPerKey, long lifetimeNanos, Skew skew) {
+    int keys, int clientsPerKey, int actionsPerKey, long lifetimeNanos, KeySkew skew) {
 
   /// The value of [#clientsPerKey] with which all clients share the keys.
   public static final int ALL = Integer.MAX_VALUE;
@@ -30,10 +30,10 @@ public record KeyPlan(
 
   /// Returns a plan that chooses keys uniformly and replaces each after `actionsPerKey` actions.
   public static KeyPlan of(int keys, int clientsPerKey, int actionsPerKey) {
-    return new KeyPlan(keys, clientsPerKey, actionsPerKey, Long.MAX_VALUE, Skew.NONE);
+    return new KeyPlan(keys, clientsPerKey, actionsPerKey, Long.MAX_VALUE, KeySkew.NONE);
   }
 
-  public KeyPlan withSkew(Skew value) {
+  public KeyPlan withSkew(KeySkew value) {
     return new KeyPlan(keys, clientsPerKey, actionsPerKey, lifetimeNanos, value);
   }
 

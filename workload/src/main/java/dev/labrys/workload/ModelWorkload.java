@@ -3,7 +3,7 @@ package dev.labrys.workload;
 import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.model.Models;
 import dev.labrys.checker.run.review.Check;
-import dev.labrys.checker.run.review.Linearizable;
+import dev.labrys.checker.run.review.LinearizableModelCheck;
 import dev.labrys.cluster.Action;
 import dev.labrys.history.Value;
 import java.util.List;
@@ -15,7 +15,10 @@ import java.util.function.Function;
 /// The key plans are tuned so that a run of several minutes is checked in seconds. Where unknown
 /// outcomes make checking expensive, few clients share each key, and keys are replaced quickly.
 record ModelWorkload(
-    String name, String summary, Linearizable check, Function<WorkloadOptions, Generator> load)
+    String name,
+    String summary,
+    LinearizableModelCheck check,
+    Function<WorkloadOptions, Generator> load)
     implements Workload {
   private static final int VALUES = 5;
   private static final int DEFAULT_READS = 50;
@@ -38,8 +41,8 @@ record ModelWorkload(
               linearizable("register"),
               options ->
                   Generator.keyed(
-                      options.applyTo(KeyPlan.of(5, KeyPlan.ALL, 1_000).withSkew(Skew.zipf(1))),
-                      Scripts.register(options.reads().orElse(DEFAULT_READS)))),
+                      options.applyTo(KeyPlan.of(5, KeyPlan.ALL, 1_000).withSkew(KeySkew.zipf(1))),
+                      SingleKeyScripts.register(options.reads().orElse(DEFAULT_READS)))),
           new ModelWorkload(
               "cas-register",
               "reads, writes and compare-and-sets over a few values",
@@ -47,55 +50,55 @@ record ModelWorkload(
               options ->
                   Generator.keyed(
                       options.applyTo(SMALL),
-                      Scripts.casRegister(options.values().orElse(VALUES)))),
+                      SingleKeyScripts.casRegister(options.values().orElse(VALUES)))),
           new ModelWorkload(
               "kv",
               "puts, gets, appends and deletes by key",
               linearizable("kv"),
-              keyed(SMALL, Scripts.kv())),
+              keyed(SMALL, SingleKeyScripts.kv())),
           new ModelWorkload(
               "counter",
               "adds to counters and reads them",
               linearizable("counter"),
-              keyed(SMALL, Scripts.counter())),
+              keyed(SMALL, SingleKeyScripts.counter())),
           new ModelWorkload(
               "set",
               "adds to sets and reads whole sets",
               linearizable("set"),
-              keyed(SHARED, Scripts.set())),
+              keyed(SHARED, SingleKeyScripts.set())),
           new ModelWorkload(
               "append",
               "appends to lists and reads whole lists",
               linearizable("kv-append"),
-              keyed(SHARED, Scripts.list("kv-append", 40))),
+              keyed(SHARED, SingleKeyScripts.list("kv-append", 40))),
           new ModelWorkload(
               "single-shot",
               "appends to a list, one command at a time, each sent once",
               linearizable("append"),
-              keyed(SHARED, Scripts.list("append", 20)).andThen(load -> load.atMost(1))),
+              keyed(SHARED, SingleKeyScripts.list("append", 20)).andThen(load -> load.atMost(1))),
           new ModelWorkload(
               "log",
               "appends to logs and reads by offset",
               linearizable("log"),
-              keyed(SMALL, Scripts.log())),
+              keyed(SMALL, SingleKeyScripts.log())),
           new ModelWorkload(
               "queue",
               "enqueues and dequeues values in FIFO order",
               linearizable("queue"),
-              keyed(TINY, Scripts.queue())),
+              keyed(TINY, SingleKeyScripts.queue())),
           new ModelWorkload(
               "fencing",
               "acquires and releases locks with fencing tokens, which must increase",
               linearizable("fenced-mutex"),
-              keyed(TINY, Scripts.fencedLock())),
+              keyed(TINY, SingleKeyScripts.fencedLock())),
           new ModelWorkload(
               "list-append",
               "transactions that append to and read lists",
-              new Linearizable("linearizable-by-key", Models.named("list-append")),
+              new LinearizableModelCheck("linearizable-by-key", Models.named("list-append")),
               keyed(SHARED, new ListAppend())));
 
-  private static Linearizable linearizable(String model) {
-    return new Linearizable("linearizable", Models.named(model));
+  private static LinearizableModelCheck linearizable(String model) {
+    return new LinearizableModelCheck("linearizable", Models.named(model));
   }
 
   private static Function<WorkloadOptions, Generator> keyed(KeyPlan defaults, KeyedScript script) {

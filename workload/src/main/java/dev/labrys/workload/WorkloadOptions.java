@@ -97,14 +97,14 @@ public record WorkloadOptions(
   private static OptionalDouble exponent(String number) {
     try {
       double exponent = Double.parseDouble(number);
-      if (exponent >= 0 && exponent <= Skew.MAX_EXPONENT) {
+      if (exponent >= 0 && exponent <= KeySkew.MAX_EXPONENT) {
         return OptionalDouble.of(exponent);
       }
     } catch (NumberFormatException _) {
       // Reported below.
     }
     throw new InvalidInputException(
-        "skew must be a number from 0 to %s, not '%s'".formatted(Skew.MAX_EXPONENT, number));
+        "skew must be a number from 0 to %s, not '%s'".formatted(KeySkew.MAX_EXPONENT, number));
   }
 
   /// Returns `defaults`, overridden by these options.
@@ -114,6 +114,6 @@ public record WorkloadOptions(
         clientsPerKey.orElse(defaults.clientsPerKey()),
         actionsPerKey.orElse(defaults.actionsPerKey()),
         defaults.lifetimeNanos(),
-        skew.isPresent() ? Skew.zipf(skew.getAsDouble()) : defaults.skew());
+        skew.isPresent() ? KeySkew.zipf(skew.getAsDouble()) : defaults.skew());
   }
 }

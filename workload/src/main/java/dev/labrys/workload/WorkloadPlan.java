@@ -1,11 +1,11 @@
 package dev.labrys.workload;
 
 import dev.labrys.checker.isolation.Level;
-import dev.labrys.checker.run.review.AtLevel;
 import dev.labrys.checker.run.review.Check;
-import dev.labrys.checker.run.review.Linearizable;
+import dev.labrys.checker.run.review.ConsistencyLevelCheck;
+import dev.labrys.checker.run.review.LinearizableModelCheck;
 import dev.labrys.cluster.Action;
-import dev.labrys.cluster.Operations;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.Setup;
 import java.util.HashMap;
@@ -65,15 +65,15 @@ public record WorkloadPlan(
             new Setup.ModelCheck(
                 part.model(),
                 switch (checkOf(part)) {
-                  case Linearizable linearizable -> linearizable.checker();
-                  case AtLevel(Level promised) -> promised.toString();
+                  case LinearizableModelCheck linearizable -> linearizable.checker();
+                  case ConsistencyLevelCheck(Level promised) -> promised.toString();
                   default -> Setup.ModelCheck.GUARANTEES;
                 }))
         .toList();
   }
 
   /// Returns the emulation of each model that a system with these operations does not offer itself.
-  public Map<String, Emulation> emulations(Operations operations) {
+  public Map<String, Emulation> emulations(SupportedOperations operations) {
     Map<String, Emulation> emulations = new HashMap<>();
     parts.stream()
         .filter(part -> !operations.supports(part.model()))

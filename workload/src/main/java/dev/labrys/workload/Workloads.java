@@ -1,7 +1,7 @@
 package dev.labrys.workload;
 
 import dev.labrys.checker.isolation.Level;
-import dev.labrys.cluster.Operations;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.cluster.config.InvalidInputException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,7 +47,7 @@ public record Workloads(List<Workload> members) {
   ///
   /// @throws InvalidInputException if a name is invalid or taken
   public Workloads plus(List<Workload> own) {
-    Set<String> taken = new HashSet<>(Set.of(DEFAULT, Operations.KEY_VALUE_NAME));
+    Set<String> taken = new HashSet<>(Set.of(DEFAULT, SupportedOperations.KEY_VALUE_NAME));
     members.forEach(each -> taken.addAll(List.of(each.name(), each.model())));
     for (Workload workload : own) {
       String name = workload.name();
@@ -63,13 +63,13 @@ public record Workloads(List<Workload> members) {
   /// Returns the workloads that need only `operations`.
   ///
   /// @throws InvalidInputException if no workload uses one of their models
-  public Workloads runningOn(Operations operations) {
+  public Workloads runningOn(SupportedOperations operations) {
     List<String> known = members.stream().map(Workload::model).toList();
     for (String model : operations.models()) {
       if (!known.contains(model)) {
         throw new InvalidInputException(
             "unknown entry '%s' under 'operations'; expected %s, a workload of the file under 'java', or one of: %s"
-                .formatted(model, Operations.KEY_VALUE_NAME, String.join(", ", known)));
+                .formatted(model, SupportedOperations.KEY_VALUE_NAME, String.join(", ", known)));
       }
     }
     return new Workloads(

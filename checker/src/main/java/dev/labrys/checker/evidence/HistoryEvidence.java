@@ -17,7 +17,7 @@ public final class HistoryEvidence {
   private static final int NONE = -1;
 
   private final Partition partition;
-  private final @Nullable Footprint[] footprints;
+  private final @Nullable CallValueFootprint[] footprints;
 
   /// For each value, the only operation that produces it, or NONE if there are several.
   private final Map<Value, Integer> producer = new HashMap<>();
@@ -27,7 +27,8 @@ public final class HistoryEvidence {
 
   private final Set<Value> initial = new HashSet<>();
 
-  private HistoryEvidence(Partition partition, @Nullable Footprint[] footprints, Shape shape) {
+  private HistoryEvidence(
+      Partition partition, @Nullable CallValueFootprint[] footprints, Shape shape) {
     this.partition = partition;
     this.footprints = footprints;
     if (shape instanceof Shape.Cell cell) {
@@ -37,9 +38,9 @@ public final class HistoryEvidence {
 
   /// Returns the evidence in a partition, or null if its shape allows none.
   public static @Nullable HistoryEvidence of(Partition partition, Shape shape) {
-    Footprint[] footprints = new Footprint[partition.size()];
+    CallValueFootprint[] footprints = new CallValueFootprint[partition.size()];
     for (int i = 0; i < footprints.length; i++) {
-      Footprint footprint = Footprint.of(shape, partition.call(i));
+      CallValueFootprint footprint = CallValueFootprint.of(shape, partition.call(i));
       if (footprint == null) {
         return null;
       }
@@ -52,7 +53,7 @@ public final class HistoryEvidence {
     return evidence;
   }
 
-  private void index(int operation, Footprint footprint) {
+  private void index(int operation, CallValueFootprint footprint) {
     for (Value value : footprint.produced()) {
       producer.merge(value, operation, (one, other) -> NONE);
     }
@@ -68,7 +69,7 @@ public final class HistoryEvidence {
 
   /// Returns the first operation to return that proves that `operation` took effect, or NONE.
   private int observerOf(int operation) {
-    Footprint footprint = footprints[operation];
+    CallValueFootprint footprint = footprints[operation];
     int first = NONE;
     if (footprint == null || partition.isRequired(operation)) {
       return first;

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// - The order respects real time: no operation returned before an earlier one in the order was
 ///   called. Comparing each return with the latest call so far is enough to check this.
 /// - The [Model] allows each result. A model may be nondeterministic, so the replay tracks the set
-///   of possible states, which must never become empty. [UnknownDequeues] keeps that set small for
-///   unordered queues.
+///   of possible states, which must never become empty. [UnknownDequeueResolver] keeps that set
+///   small for unordered queues.
 ///
 /// For example, a client writes 1 to a register, then writes 2, and then reads 1. The order `write
 /// 1, write 2, read 1` is rejected by the model. The order `write 2, write 1, read 1` satisfies the
@@ -45,7 +45,8 @@ public final class CertificateVerifier {
     boolean[] isLinearized = new boolean[partition.size()];
     Set<S> states = Set.of(model.initial());
     int latestCall = -1;
-    Map<Integer, Call> resolvedCalls = UnknownDequeues.answer(model.shape(), partition, order);
+    Map<Integer, Call> resolvedCalls =
+        UnknownDequeueResolver.answer(model.shape(), partition, order);
     for (int index : order) {
       if (isLinearized[index]) {
         return error(partition, index, "takes effect twice");

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 /// Most violations are of this kind, and one pass finds them. A search would have to try all orders
 /// of the preceding operations. Finding no such operation does not prove the history valid.
 public final class ImpossibleReads {
-  private static final int NONE = RegisterFacts.NONE;
+  private static final int NONE = RegisterValueNumbering.NONE;
 
   private final Partition partition;
-  private final RegisterFacts facts;
+  private final RegisterValueNumbering facts;
 
   /// The operations that establish each fact, in call order, and for each prefix of that list the
   /// operation that returns last.
@@ -45,7 +45,7 @@ public final class ImpossibleReads {
   @SuppressWarnings("ArrayRecordComponent")
   private record PendingRead(int operation, int[] observed) {}
 
-  private ImpossibleReads(Partition partition, RegisterFacts facts) {
+  private ImpossibleReads(Partition partition, RegisterValueNumbering facts) {
     this.partition = partition;
     this.facts = facts;
     latestFact = facts.initial.clone();
@@ -63,24 +63,25 @@ public final class ImpossibleReads {
   }
 
   /// Returns the contradiction, or null if none is found.
-  public static @Nullable Answer find(Shape.Registers shape, Partition partition, Limits limits) {
+  public static @Nullable SearchAnswer find(
+      Shape.Registers shape, Partition partition, SearchLimits limits) {
     Call[] calls =
         IntStream.range(0, partition.size()).mapToObj(partition::call).toArray(Call[]::new);
-    RegisterFacts facts = RegisterFacts.of(shape, calls);
+    RegisterValueNumbering facts = RegisterValueNumbering.of(shape, calls);
     if (facts != null) {
       return new ImpossibleReads(partition, facts).sweep(limits);
     }
     for (int i = 0; i < calls.length; i++) {
       if (partition.isRequired(i)
           && shape.interpret().apply(calls[i]) instanceof Shape.Registers.Impossible) {
-        return Answer.Contradiction.provedBy(
+        return SearchAnswer.Contradiction.provedBy(
             "the result of %s contradicts itself".formatted(calls[i]), i);
       }
     }
     return null;
   }
 
-  private @Nullable Answer sweep(Limits limits) {
+  private @Nullable SearchAnswer sweep(SearchLimits limits) {
     Queue<PendingRead> pending =
         new PriorityQueue<>(Comparator.comparingInt(op -> partition.returnAt(op.operation)));
     for (int read = 0; read < partition.size() && !limits.isReachedAt(read); read++) {
@@ -96,7 +97,7 @@ public final class ImpossibleReads {
               ? observedByFullRead(facts.accesses[read])
               : facts.observed[read];
       for (int fact : observed) {
-        Answer violation = fact == NONE ? unknownValueViolation(read) : check(read, fact);
+        SearchAnswer violation = fact == NONE ? unknownValueViolation(read) : check(read, fact);
         if (violation != null) {
           return violation;
         }
@@ -149,7 +150,7 @@ public final class ImpossibleReads {
     }
   }
 
-  private @Nullable Answer check(int read, int fact) {
+  private @Nullable SearchAnswer check(int read, int fact) {
     int register = facts.registerOf[fact];
     int other = fact == latestFact[register] ? latestOther[register] : latest[register];
     int writer = lastWriter(fact, partition.returnAt(read));
@@ -160,7 +161,7 @@ public final class ImpossibleReads {
         || (writer != NONE && partition.returnAt(writer) >= partition.callAt(other))) {
       return null;
     }
-    return Answer.Contradiction.provedBy(
+    return SearchAnswer.Contradiction.provedBy(
         "%s saw %s, but an earlier %s %s a different state, and no operation could have changed it in between"
             .formatted(
                 function(read),
@@ -185,7 +186,7 @@ public final class ImpossibleReads {
     return low == 0 ? NONE : lastReturning[fact][low - 1];
   }
 
-  private Answer unknownValueViolation(int read) {
+  private SearchAnswer unknownValueViolation(int read) {
     return facts.accesses[read].observed().entrySet().stream()
         .filter(observed ->
             !observed.getValue().isNil()
@@ -195,8 +196,8 @@ public final class ImpossibleReads {
         .orElseThrow();
   }
 
-  private Answer unwrittenValueViolation(int read, Value key, Value value) {
-    return Answer.Contradiction.provedBy(
+  private SearchAnswer unwrittenValueViolation(int read, Value key, Value value) {
+    return SearchAnswer.Contradiction.provedBy(
         "%s saw %s, which no operation called by then could have caused"
             .formatted(function(read), describe(key, value)),
         read);

@@ -30,7 +30,7 @@ import java.util.List;
 final class DependencyGraph {
   private static final int NONE = -1;
 
-  private final Versions versions;
+  private final ListVersionOrder versions;
   private final Transactions history;
   private final Level level;
   private final int[] members;
@@ -51,7 +51,7 @@ final class DependencyGraph {
     }
   }
 
-  DependencyGraph(Versions versions, Versions.Scope scope, Level level) {
+  DependencyGraph(ListVersionOrder versions, ListVersionOrder.Scope scope, Level level) {
     this.versions = versions;
     this.history = versions.history();
     this.level = level;
@@ -61,7 +61,7 @@ final class DependencyGraph {
     IntList appenders = new IntList();
     for (int i = 0; i < steps.length; i++) {
       int owner = history.owner(steps[i]);
-      if (versions.rank(steps[i]) == Versions.UNREAD
+      if (versions.rank(steps[i]) == ListVersionOrder.UNREAD
           && versions.isCommitted(owner)
           && (appenders.size() == 0 || appenders.get(appenders.size() - 1) != owner)) {
         appenders.add(owner);
@@ -137,7 +137,7 @@ final class DependencyGraph {
         if (appender != NONE && (appender != owner || history.isRead(step))) {
           edges.add(commit(appender), begin(owner));
         }
-        if (versions.rank(step) == Versions.UNREAD) {
+        if (versions.rank(step) == ListVersionOrder.UNREAD) {
           hasUnread = true;
         } else if (!history.isRead(step)) {
           addMisses(edges, readers, owner);

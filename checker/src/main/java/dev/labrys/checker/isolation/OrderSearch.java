@@ -1,7 +1,7 @@
 package dev.labrys.checker.isolation;
 
 import dev.labrys.checker.internal.Digraph;
-import dev.labrys.checker.internal.Limits;
+import dev.labrys.checker.internal.SearchLimits;
 import dev.labrys.checker.isolation.DependencyGraph.Precedence;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /// a list. Their transactions must not overlap, but any may be first, which makes the problem
 /// NP-complete. The search then guesses all these orders at once. If that closes a cycle, it tries
 /// both orders of a pair on that cycle.
-record OrderSearch(DependencyGraph graph, Limits limits) {
+record OrderSearch(DependencyGraph graph, SearchLimits limits) {
   /// The maximum number of nested cases, which bounds the stack.
   private static final int MAX_DEPTH = 500;
 

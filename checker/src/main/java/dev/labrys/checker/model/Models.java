@@ -48,7 +48,7 @@ public final class Models {
         function("delete", "", ""),
         function("cas", "[old new]", "false if it did not match"));
     add(
-        new KeyString(),
+        new StringKeyValueModel(),
         "Porcupine's key-value store; a missing key reads as the empty string",
         function("get", "", "string"),
         function("put", "string", ""),
@@ -211,7 +211,7 @@ public final class Models {
   /// Returns a model with an independent instance of `model` for each key. No call may span two
   /// keys; otherwise a violation may be missed.
   public static Model<?> byKey(Model<?> model) {
-    return model.isKeyed() ? model : new ByKey<>(model);
+    return model.isKeyed() ? model : new PerKeyModel<>(model);
   }
 
   /// Returns all models, the simple ones first.

@@ -1,8 +1,8 @@
 package dev.labrys.checker.special;
 
-import dev.labrys.checker.internal.Limits;
 import dev.labrys.checker.internal.LongIntMap;
 import dev.labrys.checker.internal.Partition;
+import dev.labrys.checker.internal.SearchLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,9 +31,9 @@ final class MonotonicSumSearch {
   /// The cost of choosing optional changes, in steps.
   private static final int OPTIONAL_STEP_COST = 64;
 
-  private final Sums sums;
-  private final Limits limits;
-  private final Totals totals;
+  private final CounterOperations sums;
+  private final SearchLimits limits;
+  private final ObservedCounterTotals totals;
 
   /// For each total, the maximum that optional changes can contribute to it and to all later
   /// totals.
@@ -74,10 +74,10 @@ final class MonotonicSumSearch {
     }
   }
 
-  MonotonicSumSearch(Sums sums, Limits limits) {
+  MonotonicSumSearch(CounterOperations sums, SearchLimits limits) {
     this.sums = sums;
     this.limits = limits;
-    totals = new Totals(sums);
+    totals = new ObservedCounterTotals(sums);
     open = new OpenChanges(sums);
     optional = new OptionalChanges(sums);
     maxOptional = new long[totals.count()];

@@ -18,7 +18,7 @@ final class OpenChanges {
   final int[] returnAt = new int[MAX];
   final long[] bit = new long[MAX];
 
-  private final Sums sums;
+  private final CounterOperations sums;
   private final int[] byCall;
   private final int[] byReturn;
   private int called;
@@ -27,7 +27,7 @@ final class OpenChanges {
   private long freeBits = -1;
   private long carriedOver;
 
-  OpenChanges(Sums sums) {
+  OpenChanges(CounterOperations sums) {
     this.sums = sums;
     Partition partition = sums.partition();
     byCall =

@@ -24,7 +24,7 @@ final class OptionalChanges {
   /// The number of changes of each amount that were called so far.
   private final int[] called;
 
-  OptionalChanges(Sums sums) {
+  OptionalChanges(CounterOperations sums) {
     partition = sums.partition();
     int[] all = sums.optionalChanges();
     amounts = Arrays.stream(all).mapToLong(i -> sums.number()[i]).distinct().sorted().toArray();

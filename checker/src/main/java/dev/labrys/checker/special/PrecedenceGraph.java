@@ -1,9 +1,9 @@
 package dev.labrys.checker.special;
 
-import dev.labrys.checker.internal.Answer;
 import dev.labrys.checker.internal.Digraph;
 import dev.labrys.checker.internal.IntList;
 import dev.labrys.checker.internal.Partition;
+import dev.labrys.checker.internal.SearchAnswer;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
@@ -34,7 +34,7 @@ final class PrecedenceGraph {
 
   /// Returns a linearization of the operations for which `isIncluded` is true, or the
   /// contradiction.
-  Answer solve(boolean[] isIncluded) {
+  SearchAnswer solve(boolean[] isIncluded) {
     Digraph graph =
         new Digraph(
             nodes,
@@ -42,7 +42,7 @@ final class PrecedenceGraph {
                 IntStream.range(0, from.size()).forEach(i -> edges.add(from.get(i), to.get(i))));
     Digraph.Sorted sorted = graph.sort();
     if (sorted.isCycle()) {
-      return new Answer.Contradiction(
+      return new SearchAnswer.Contradiction(
           "each of these operations must come before the next, and the last before the first",
           IntStream.of(sorted.nodes()).filter(node -> node < partition.size()).toArray());
     }
@@ -71,11 +71,11 @@ final class PrecedenceGraph {
             }
           });
     }
-    return new Answer.Linearizable(placement.order());
+    return new SearchAnswer.Linearizable(placement.order());
   }
 
-  private Answer orderViolation(int operation, int predecessor) {
-    return new Answer.Contradiction(
+  private SearchAnswer orderViolation(int operation, int predecessor) {
+    return new SearchAnswer.Contradiction(
         "%s returned before %s was called, but their results require the reverse order"
             .formatted(partition.call(operation), partition.call(predecessor)),
         new int[] {operation, predecessor});

@@ -1,6 +1,6 @@
 package dev.labrys.checker.wgl;
 
-import dev.labrys.checker.internal.Answer;
+import dev.labrys.checker.internal.SearchAnswer;
 import dev.labrys.history.Operation;
 import java.util.Arrays;
 
@@ -47,7 +47,7 @@ public final class BlockSearch implements Search {
   private final int[] writersLeft;
 
   // The required operations not yet placed, in call order.
-  private final CallOrder waiting;
+  private final UnlinearizedOperations waiting;
   private final int[] next;
   private final boolean[] isPlaced;
 
@@ -57,9 +57,9 @@ public final class BlockSearch implements Search {
   /// The call times of the reads of each value.
   private final int[][] readCalls;
 
-  private final Trail trail;
+  private final BlockSearchTrail trail;
 
-  private final Choices choices = new Choices();
+  private final BlockSearchChoices choices = new BlockSearchChoices();
 
   private boolean isDeciding = true;
   private long configurations;
@@ -79,12 +79,12 @@ public final class BlockSearch implements Search {
     readersLeft = new int[cell.values()];
     writersLeft = new int[cell.values()];
     usedOf = new int[cell.values()];
-    waiting = new CallOrder(space);
+    waiting = new UnlinearizedOperations(space);
     next = waiting.next;
     isPlaced = new boolean[space.size];
     optionalWrites = new int[cell.values()][];
     readCalls = new int[cell.values()][];
-    trail = new Trail(space.size);
+    trail = new BlockSearchTrail(space.size);
     value = cell.initial();
     for (int i = 0; i < space.size; i++) {
       count(i, 1);
@@ -161,9 +161,9 @@ public final class BlockSearch implements Search {
   }
 
   @Override
-  public Answer advance(long steps) {
+  public SearchAnswer advance(long steps) {
     if (configurations == 0 && hasUnwrittenRead()) {
-      return new Answer.Contradiction("a value was read that was never written", new int[0]);
+      return new SearchAnswer.Contradiction("a value was read that was never written", new int[0]);
     }
     long limit = configurations + steps;
     while (configurations < limit) {
@@ -172,18 +172,18 @@ public final class BlockSearch implements Search {
         extendCurrentBlock();
         established = Math.max(established, front);
         if (front == space.required()) {
-          return new Answer.Linearizable(trail.order());
+          return new SearchAnswer.Linearizable(trail.order());
         }
         isDeciding = !failed.subsumes(fillKey(), used) && decide();
       } else if (!backtrack()) {
-        return new Answer.Contradiction(
+        return new SearchAnswer.Contradiction(
             "no order of the writes is consistent with all reads", new int[0]);
       }
       if ((configurations & 0x3FF) == 0 && bytes() > memoryLimit) {
-        return new Answer.Aborted(Answer.Aborted.MEMORY);
+        return new SearchAnswer.Aborted(SearchAnswer.Aborted.MEMORY);
       }
     }
-    return Answer.Undecided.INSTANCE;
+    return SearchAnswer.Undecided.INSTANCE;
   }
 
   private boolean hasUnwrittenRead() {
@@ -211,7 +211,7 @@ public final class BlockSearch implements Search {
       int bound = bound();
       for (int i = next[waiting.end]; i != waiting.end && space.callAt[i] < bound; i = next[i]) {
         if (cell.observes[space.callClass[i]] == value) {
-          place(i, Trail.Place.CURRENT_BLOCK);
+          place(i, BlockSearchTrail.Place.CURRENT_BLOCK);
           moved = true;
         }
       }
@@ -312,21 +312,21 @@ public final class BlockSearch implements Search {
     int limit = choice == Choice.NEW_BLOCK ? begin : blockStart;
     int writer = isWrite(operation) ? operation : writer(target, limit);
     if (choice == Choice.NEW_BLOCK) {
-      place(writer, Trail.Place.NEW_BLOCK);
+      place(writer, BlockSearchTrail.Place.NEW_BLOCK);
       value = target;
       blockStart = begin;
       return true;
     }
-    place(writer, Trail.Place.BACK);
+    place(writer, BlockSearchTrail.Place.BACK);
     for (int i = next[waiting.end]; i != waiting.end && space.callAt[i] < limit; i = next[i]) {
       if (cell.observes[space.callClass[i]] == target) {
-        place(i, Trail.Place.BACK);
+        place(i, BlockSearchTrail.Place.BACK);
       }
     }
     return !isUnreachable(target);
   }
 
-  private void place(int operation, Trail.Place placement) {
+  private void place(int operation, BlockSearchTrail.Place placement) {
     trail.push(operation, placement);
     count(operation, -1);
     isPlaced[operation] = true;

@@ -1,6 +1,6 @@
 package dev.labrys.checker.wgl;
 
-import dev.labrys.checker.internal.Answer;
+import dev.labrys.checker.internal.SearchAnswer;
 
 /// Runs a [Frontier] over a whole partition.
 
@@ -49,7 +49,7 @@ public final class FrontierSearch implements Search {
   }
 
   @Override
-  public Answer advance(long steps) {
+  public SearchAnswer advance(long steps) {
     long limit = frontier.configurations() + steps;
     while (returned < space.required()) {
       int operation = space.byReturn[returned];
@@ -62,20 +62,20 @@ public final class FrontierSearch implements Search {
       }
       while (!frontier.advance(Math.min(limit - frontier.configurations(), batchSize))) {
         if (bytes() > memoryLimit) {
-          return new Answer.Aborted(Answer.Aborted.MEMORY);
+          return new SearchAnswer.Aborted(SearchAnswer.Aborted.MEMORY);
         }
         if (frontier.configurations() >= limit) {
-          return Answer.Undecided.INSTANCE;
+          return SearchAnswer.Undecided.INSTANCE;
         }
       }
       isReturnInProgress = false;
       if (!frontier.finish()) {
-        return new Answer.Contradiction(
+        return new SearchAnswer.Contradiction(
             "no order of the operations is consistent with this result", new int[] {operation});
       }
       returned++;
     }
-    return new Answer.Linearizable(frontier.order());
+    return new SearchAnswer.Linearizable(frontier.order());
   }
 
   private void open(int operation) {

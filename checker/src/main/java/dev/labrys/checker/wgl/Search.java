@@ -1,6 +1,6 @@
 package dev.labrys.checker.wgl;
 
-import dev.labrys.checker.internal.Answer;
+import dev.labrys.checker.internal.SearchAnswer;
 
 /// A search that can be suspended and resumed, so that several can share a thread.
 
@@ -8,9 +8,9 @@ public interface Search {
   /// Returns the name used in reports.
   String name();
 
-  /// Continues for about `steps` configurations. [Answer.Undecided] means that the search is not
-  /// finished.
-  Answer advance(long steps);
+  /// Continues for about `steps` configurations. [SearchAnswer.Undecided] means that the search is
+  /// not finished.
+  SearchAnswer advance(long steps);
 
   /// Returns the number of configurations visited so far.
   long configurations();

@@ -1,8 +1,8 @@
 package dev.labrys.checker.wgl;
 
-import dev.labrys.checker.internal.Answer;
 import dev.labrys.checker.internal.Decision;
-import dev.labrys.checker.internal.Limits;
+import dev.labrys.checker.internal.SearchAnswer;
+import dev.labrys.checker.internal.SearchLimits;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,43 +16,43 @@ public final class SearchPortfolio {
   private static final long MAX_SLICE = 1 << 15;
 
   private final List<Search> searches;
-  private final Limits limits;
+  private final SearchLimits limits;
   private final List<Search> running;
   private long slice = FIRST_SLICE;
   private long stepsUsed;
 
-  public SearchPortfolio(List<Search> searches, Limits limits) {
+  public SearchPortfolio(List<Search> searches, SearchLimits limits) {
     this.searches = searches;
     this.limits = limits;
     this.running = new ArrayList<>(searches);
   }
 
-  /// Returns the result, or [Answer.Undecided] after about `max` configurations in each search. A
-  /// later call resumes the searches.
+  /// Returns the result, or [SearchAnswer.Undecided] after about `max` configurations in each
+  /// search. A later call resumes the searches.
   public Decision run(long max) {
     String reason = "no search applies";
     while (!running.isEmpty()) {
       if (stepsUsed >= max) {
-        return decision(Answer.Undecided.INSTANCE, running.get(0));
+        return decision(SearchAnswer.Undecided.INSTANCE, running.get(0));
       }
       for (Search search : List.copyOf(running)) {
         for (long done = 0; done < slice; done += MAX_SLICE) {
-          Answer answer = search.advance(Math.min(slice, MAX_SLICE));
+          SearchAnswer answer = search.advance(Math.min(slice, MAX_SLICE));
           switch (answer) {
-            case Answer.Undecided undecided -> {
+            case SearchAnswer.Undecided undecided -> {
               if (limits.isReached()) {
-                return decision(new Answer.Aborted(limits.reason()), search);
+                return decision(new SearchAnswer.Aborted(limits.reason()), search);
               }
             }
-            case Answer.Aborted aborted -> {
+            case SearchAnswer.Aborted aborted -> {
               reason = aborted.reason();
               running.remove(search);
               done = slice;
             }
-            case Answer.Linearizable found -> {
+            case SearchAnswer.Linearizable found -> {
               return decision(found, search);
             }
-            case Answer.Contradiction found -> {
+            case SearchAnswer.Contradiction found -> {
               return decision(found, search);
             }
           }
@@ -61,10 +61,10 @@ public final class SearchPortfolio {
       stepsUsed += slice;
       slice *= 2;
     }
-    return decision(new Answer.Aborted(reason), searches.get(0));
+    return decision(new SearchAnswer.Aborted(reason), searches.get(0));
   }
 
-  private Decision decision(Answer answer, Search winner) {
+  private Decision decision(SearchAnswer answer, Search winner) {
     long configurations = 0;
     int established = 0;
     for (Search search : searches) {

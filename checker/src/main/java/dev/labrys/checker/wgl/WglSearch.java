@@ -1,6 +1,6 @@
 package dev.labrys.checker.wgl;
 
-import dev.labrys.checker.internal.Answer;
+import dev.labrys.checker.internal.SearchAnswer;
 import dev.labrys.history.Operation;
 
 /// The linearizability search of Wing and Gong, with Lowe's memoization (WGL).
@@ -30,7 +30,7 @@ import dev.labrys.history.Operation;
 ///   linearization that orders them differently, they can be swapped.
 /// - The remaining candidates are tried in return order, and optional operations last.
 ///
-/// A [Guide] adds pruning rules for particular models. The search keeps its stack in a [Path]
+/// A [SearchGuide] adds pruning rules for particular models. The search keeps its stack in a [Path]
 /// instead of recursing, so that a [SearchPortfolio] can suspend it and run others in between.
 public final class WglSearch implements Search {
   private static final int FORCED = -1;
@@ -43,7 +43,7 @@ public final class WglSearch implements Search {
 
   private final SearchSpace space;
   private final Transitions transitions;
-  private final Guide guide;
+  private final SearchGuide guide;
   private final ConfigurationTable failed;
   private final long memoryLimit;
 
@@ -57,7 +57,7 @@ public final class WglSearch implements Search {
   private int bound;
 
   // The required operations not linearized, in call order.
-  private final CallOrder waiting;
+  private final UnlinearizedOperations waiting;
   private final int[] next;
 
   private final Path path = new Path();
@@ -80,7 +80,8 @@ public final class WglSearch implements Search {
   private boolean tracesDeadEnds;
   private final DeadEnds deadEnds = new DeadEnds();
 
-  public WglSearch(SearchSpace space, Transitions transitions, Guide guide, long memoryLimit) {
+  public WglSearch(
+      SearchSpace space, Transitions transitions, SearchGuide guide, long memoryLimit) {
     this.space = space;
     this.transitions = transitions;
     this.guide = guide;
@@ -89,7 +90,7 @@ public final class WglSearch implements Search {
     key = new long[space.words + 1];
     failed = new ConfigurationTable(key.length, space.optional.length > 0);
     usedOfGroup = new int[space.optional.length];
-    waiting = new CallOrder(space);
+    waiting = new UnlinearizedOperations(space);
     next = waiting.next;
     firstOfClass = new int[space.hasEqualCalls ? space.classes.length : 0];
     stampOfClass = new int[firstOfClass.length];
@@ -127,7 +128,7 @@ public final class WglSearch implements Search {
   }
 
   @Override
-  public Answer advance(long steps) {
+  public SearchAnswer advance(long steps) {
     long limit = configurations + steps;
     attempts = 0;
     while (configurations < limit && attempts < MAX_ATTEMPTS) {
@@ -136,7 +137,7 @@ public final class WglSearch implements Search {
         if (linearizeForced()) {
           established = Math.max(established, linearized);
           if (front == space.required()) {
-            return new Answer.Linearizable(path.operations());
+            return new SearchAnswer.Linearizable(path.operations());
           }
           if (!isKnownFailure()) {
             if (tryFrom(NONE, 0)) {
@@ -149,16 +150,16 @@ public final class WglSearch implements Search {
         descending = false;
       }
       if (!backtrack()) {
-        return new Answer.Contradiction(
+        return new SearchAnswer.Contradiction(
             "no order of the operations is consistent with their results", NO_OPERATIONS);
       }
       if ((configurations & 0x3FF) == 0 && bytes() > memoryLimit) {
-        return new Answer.Aborted(Answer.Aborted.MEMORY);
+        return new SearchAnswer.Aborted(SearchAnswer.Aborted.MEMORY);
       }
     }
     return bytes() > memoryLimit
-        ? new Answer.Aborted(Answer.Aborted.MEMORY)
-        : Answer.Undecided.INSTANCE;
+        ? new SearchAnswer.Aborted(SearchAnswer.Aborted.MEMORY)
+        : SearchAnswer.Undecided.INSTANCE;
   }
 
   /// Linearizes all operations that require no choice. Returns false if this reveals a dead end.

@@ -13,7 +13,7 @@ import dev.labrys.history.io.HistoryReader;
 import dev.labrys.history.io.HistoryWriter;
 import dev.labrys.history.io.ReadOptions;
 import dev.labrys.history.io.Recorder;
-import dev.labrys.history.io.Tail;
+import dev.labrys.history.io.TornTailPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +37,7 @@ final class FilesTest {
       recorder.faultHealed(partition);
     }
 
-    ReadOptions options = ReadOptions.standard().withTail(Tail.RECOVER);
+    ReadOptions options = ReadOptions.standard().withTail(TornTailPolicy.RECOVER);
     History history = HistoryReader.read(file, options);
     HistoryWriter.write(folder.resolve("run.edn.gz"), history);
 

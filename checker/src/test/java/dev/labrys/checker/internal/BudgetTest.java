@@ -14,7 +14,7 @@ import dev.labrys.checker.model.Call;
 import dev.labrys.checker.model.LossyRegister;
 import dev.labrys.checker.model.Model;
 import dev.labrys.checker.model.Models;
-import dev.labrys.checker.special.Procedure;
+import dev.labrys.checker.special.SpecializedAlgorithm;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
 import dev.labrys.history.HistoryBuilder;
@@ -139,11 +139,11 @@ final class BudgetTest {
   @EnumSource(ObjectKind.class)
   void proceduresStopWhenCanceled(ObjectKind kind) {
     Model<?> model = Models.named(kind.model());
-    Procedure procedure = Procedure.of(model.shape(), model);
+    SpecializedAlgorithm procedure = SpecializedAlgorithm.of(model.shape(), model);
     History history =
-        Recipe.of(kind).withOperations(3 * Limits.STRIDE).withKeys(1).make().history();
+        Recipe.of(kind).withOperations(3 * SearchLimits.STRIDE).withKeys(1).make().history();
     Partition partition = Partition.of(Value.nil(), history.operations(), model);
-    Limits over = new Limits(0, 1 << 20, new AtomicBoolean(true));
+    SearchLimits over = new SearchLimits(0, 1 << 20, new AtomicBoolean(true));
 
     assertThat(procedure == null ? null : procedure.decide(partition, over)).isNull();
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.checker.LevelChecker;
 import dev.labrys.checker.LevelVerdict;
 import dev.labrys.checker.SearchBudget;
-import dev.labrys.checker.internal.Limits;
+import dev.labrys.checker.internal.SearchLimits;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
 import dev.labrys.history.HistoryBuilder;
@@ -78,7 +78,7 @@ final class LevelOracleTest {
     history.operations().stream()
         .sorted(Comparator.comparingInt(Operation::returnPosition))
         .forEach(transactions::add);
-    Versions versions = new Versions(transactions);
+    ListVersionOrder versions = new ListVersionOrder(transactions);
     if (versions.badRead().isPresent()) {
       return;
     }
@@ -92,7 +92,7 @@ final class LevelOracleTest {
               .toArray();
       DependencyGraph graph =
           new DependencyGraph(versions, versions.only(members), witness.level());
-      assertThat(new OrderSearch(graph, Limits.within(BUDGET.timeout(), 0)).run())
+      assertThat(new OrderSearch(graph, SearchLimits.within(BUDGET.timeout(), 0)).run())
           .as(() -> witness + " of " + history)
           .isInstanceOf(without < 0 ? OrderSearch.Refuted.class : OrderSearch.Found.class);
     }

@@ -3,9 +3,9 @@ package dev.labrys.checker.special;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Property;
-import dev.labrys.checker.internal.Answer;
 import dev.labrys.checker.internal.Intervals;
 import dev.labrys.checker.internal.Partition;
+import dev.labrys.checker.internal.SearchAnswer;
 import dev.labrys.history.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class PrecedenceGraphTest {
-  private static Answer solve(PrecedenceGraph precedence, Partition partition) {
+  private static SearchAnswer solve(PrecedenceGraph precedence, Partition partition) {
     boolean[] all = new boolean[partition.size()];
     Arrays.fill(all, true);
     return precedence.solve(all);
@@ -28,7 +28,8 @@ final class PrecedenceGraphTest {
 
     assertThat(solve(precedence, partition))
         .isInstanceOfSatisfying(
-            Answer.Linearizable.class, found -> assertThat(found.order()).containsExactly(2, 1, 0));
+            SearchAnswer.Linearizable.class,
+            found -> assertThat(found.order()).containsExactly(2, 1, 0));
   }
 
   @Test
@@ -43,7 +44,7 @@ final class PrecedenceGraphTest {
 
     assertThat(solve(precedence, partition))
         .isInstanceOfSatisfying(
-            Answer.Contradiction.class,
+            SearchAnswer.Contradiction.class,
             found -> assertThat(found.operations()).containsExactlyInAnyOrder(1, 2));
   }
 
@@ -56,7 +57,7 @@ final class PrecedenceGraphTest {
 
     assertThat(solve(precedence, partition))
         .isInstanceOfSatisfying(
-            Answer.Contradiction.class,
+            SearchAnswer.Contradiction.class,
             found -> {
               assertThat(found.operations()).containsExactly(0, 1);
               assertThat(found.reason()).contains("require the reverse order");
@@ -72,7 +73,7 @@ final class PrecedenceGraphTest {
 
     assertThat(solve(precedence, partition))
         .isInstanceOfSatisfying(
-            Answer.Contradiction.class,
+            SearchAnswer.Contradiction.class,
             found -> assertThat(found.operations()).containsExactly(0, 2));
   }
 
@@ -80,11 +81,11 @@ final class PrecedenceGraphTest {
   void omitsExcludedOperations() {
     Partition partition = Intervals.writes(0, Operation.NEVER, 1, 9);
 
-    Answer answer = new PrecedenceGraph(partition, 0).solve(new boolean[] {false, true});
+    SearchAnswer answer = new PrecedenceGraph(partition, 0).solve(new boolean[] {false, true});
 
     assertThat(answer)
         .isInstanceOfSatisfying(
-            Answer.Linearizable.class, found -> assertThat(found.order()).containsExactly(1));
+            SearchAnswer.Linearizable.class, found -> assertThat(found.order()).containsExactly(1));
   }
 
   /// Compares the result with an exhaustive search on small inputs.
@@ -106,8 +107,8 @@ final class PrecedenceGraphTest {
           }
 
           boolean isPossible = canContinue(partition, precedes, new ArrayList<>());
-          Answer answer = solve(precedence, partition);
-          if (answer instanceof Answer.Linearizable found) {
+          SearchAnswer answer = solve(precedence, partition);
+          if (answer instanceof SearchAnswer.Linearizable found) {
             assertThat(isPossible).isTrue();
             assertThat(isAllowed(partition, precedes, found.order())).isTrue();
           } else {

@@ -86,7 +86,7 @@ public enum HistoryFormat {
     return KV_LINE.matcher(text).matches() && !TIMED.matcher(text).matches() ? KV_LOG : EDN;
   }
 
-  EventSource parser(InputStream in, String source, Tail tail) throws IOException {
+  EventSource parser(InputStream in, String source, TornTailPolicy tail) throws IOException {
     return switch (this) {
       case JSONL -> new JsonlParser(in, source, tail);
       case EDN, KV_LOG -> new JepsenParser(new EdnNotation(in, source), source);

@@ -47,11 +47,11 @@ public final class HistoryReader implements AutoCloseable {
   private final String source;
   private final HistoryFormat format;
   private final EventSource events;
-  private final Keys keys;
+  private final KeyLocation keys;
   private final Map<Integer, Value> openKeys = new HashMap<>();
   private Event event = new Event.Note("", "", Value.nil(), 0, Value.MapOf.empty());
 
-  private HistoryReader(String source, HistoryFormat format, EventSource events, Keys keys) {
+  private HistoryReader(String source, HistoryFormat format, EventSource events, KeyLocation keys) {
     this.source = source;
     this.format = format;
     this.events = events;
@@ -157,7 +157,7 @@ public final class HistoryReader implements AutoCloseable {
     if (next == null) {
       return false;
     }
-    event = keys == Keys.FIELD ? next : keys.applyTo(next, openKeys, place());
+    event = keys == KeyLocation.FIELD ? next : keys.applyTo(next, openKeys, place());
     return true;
   }
 

@@ -1,7 +1,7 @@
 package dev.labrys.history.io;
 
 import dev.labrys.history.Event;
-import dev.labrys.history.Omission;
+import dev.labrys.history.OmittedHistoryField;
 import dev.labrys.history.Value;
 import java.io.Closeable;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class JepsenParser implements EventSource {
   private final JepsenEvents events;
   private final IndexOrder order;
   private final Deque<JepsenOp> ready = new ArrayDeque<>();
-  private final Set<Omission> omissions = EnumSet.noneOf(Omission.class);
+  private final Set<OmittedHistoryField> omissions = EnumSet.noneOf(OmittedHistoryField.class);
   private boolean hasInvocations;
   private boolean isAtEnd;
   private long latestTime = Long.MIN_VALUE;
@@ -81,7 +81,7 @@ final class JepsenParser implements EventSource {
       op.time = Value.of(latestTime);
     } else if (isTransaction(op)) {
       op.time = Value.of(latestTime);
-      note(Omission.ORDER, op);
+      note(OmittedHistoryField.ORDER, op);
     }
   }
 
@@ -91,7 +91,7 @@ final class JepsenParser implements EventSource {
         throw events.malformed(op, "transactions that overlap need a :process");
       }
       op.process = Value.of(0);
-      note(Omission.PROCESSES, op);
+      note(OmittedHistoryField.PROCESSES, op);
     }
     if (INVOKE.equals(op.type)) {
       hasInvocations |= op.process instanceof Value.Int;
@@ -99,7 +99,7 @@ final class JepsenParser implements EventSource {
         op.function = TRANSACTION;
       }
     } else if (!hasInvocations && op.process instanceof Value.Int && isTransaction(op)) {
-      note(Omission.INVOCATIONS, op);
+      note(OmittedHistoryField.INVOCATIONS, op);
       JepsenOp call = add(op, TRANSACTION);
       call.type = INVOKE;
       call.process = op.process;
@@ -115,9 +115,9 @@ final class JepsenParser implements EventSource {
             || (steps.getFirst() instanceof Value.Sequence step && step.size() == 3));
   }
 
-  private void note(Omission omission, JepsenOp cause) {
+  private void note(OmittedHistoryField omission, JepsenOp cause) {
     if (omissions.add(omission)) {
-      add(cause, omission.name()).process = Value.keyword(Omission.SOURCE);
+      add(cause, omission.name()).process = Value.keyword(OmittedHistoryField.SOURCE);
     }
   }
 

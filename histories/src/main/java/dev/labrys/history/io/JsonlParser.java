@@ -42,7 +42,7 @@ final class JsonlParser implements EventSource {
           .build();
 
   private final String source;
-  private final Tail tail;
+  private final TornTailPolicy tail;
   private final LineCounter lines;
   private final JsonParser parser;
   private final JsonlFields fields;
@@ -50,7 +50,7 @@ final class JsonlParser implements EventSource {
   private boolean isTorn;
   private long line;
 
-  JsonlParser(InputStream in, String source, Tail tail) throws IOException {
+  JsonlParser(InputStream in, String source, TornTailPolicy tail) throws IOException {
     this.source = source;
     this.tail = tail;
     lines = new LineCounter(in, source);
@@ -148,7 +148,7 @@ final class JsonlParser implements EventSource {
     if (!lines.isUnterminatedLastLine(errorLine)) {
       throw new MalformedHistoryException(source, at.getLineNr(), at.getColumnNr(), problem);
     }
-    if (tail == Tail.STRICT) {
+    if (tail == TornTailPolicy.STRICT) {
       throw new MalformedHistoryException(
           source,
           at.getLineNr(),
@@ -158,8 +158,8 @@ final class JsonlParser implements EventSource {
     isTorn = true;
     line = errorLine;
     return new Event.Note(
-        Tail.SOURCE,
-        Tail.LABEL,
+        TornTailPolicy.SOURCE,
+        TornTailPolicy.LABEL,
         new Value.MapOf(
             Map.of(
                 Value.of("dropped-line"), Value.of(errorLine),

@@ -6,14 +6,15 @@ import org.jspecify.annotations.Nullable;
 /// Options for reading a history: its format, where its keys are stored, and how a torn last line
 /// is handled.
 public final class ReadOptions {
-  private static final ReadOptions STANDARD = new ReadOptions(null, Keys.FIELD, Tail.STRICT);
+  private static final ReadOptions STANDARD =
+      new ReadOptions(null, KeyLocation.FIELD, TornTailPolicy.STRICT);
 
   // The format, or null to detect it from the content.
   private final @Nullable HistoryFormat format;
-  private final Keys keys;
-  private final Tail tail;
+  private final KeyLocation keys;
+  private final TornTailPolicy tail;
 
-  private ReadOptions(@Nullable HistoryFormat format, Keys keys, Tail tail) {
+  private ReadOptions(@Nullable HistoryFormat format, KeyLocation keys, TornTailPolicy tail) {
     this.format = format;
     this.keys = keys;
     this.tail = tail;
@@ -29,11 +30,11 @@ public final class ReadOptions {
     return new ReadOptions(newFormat, keys, tail);
   }
 
-  public ReadOptions withKeys(Keys newKeys) {
+  public ReadOptions withKeys(KeyLocation newKeys) {
     return new ReadOptions(format, newKeys, tail);
   }
 
-  public ReadOptions withTail(Tail newTail) {
+  public ReadOptions withTail(TornTailPolicy newTail) {
     return new ReadOptions(format, keys, newTail);
   }
 
@@ -41,11 +42,11 @@ public final class ReadOptions {
     return Optional.ofNullable(format);
   }
 
-  Keys keys() {
+  KeyLocation keys() {
     return keys;
   }
 
-  Tail tail() {
+  TornTailPolicy tail() {
     return tail;
   }
 }

@@ -66,8 +66,8 @@ public final class Recorder implements AutoCloseable {
   /// Creates a recorder that writes [HistoryFormat#JSONL] to `file`, which must not exist.
   ///
   /// If the process is killed, the last few milliseconds of events are lost and the last line may
-  /// be torn; read such a file with [Tail#RECOVER]. After a write error, every call throws
-  /// [java.io.UncheckedIOException].
+  /// be torn; read such a file with [TornTailPolicy#RECOVER]. After a write error, every call
+  /// throws [java.io.UncheckedIOException].
   ///
   /// @param clock supplies nanoseconds since the start of the run
   public static Recorder toFile(Path file, LongSupplier clock) throws IOException {

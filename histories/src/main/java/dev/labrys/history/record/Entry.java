@@ -1,7 +1,7 @@
 package dev.labrys.history.record;
 
 import dev.labrys.history.Value;
-import dev.labrys.history.record.node.Limit;
+import dev.labrys.history.record.node.RunawayLimit;
 import dev.labrys.sdk.node.Feature;
 import java.util.List;
 import java.util.Locale;
@@ -179,7 +179,7 @@ public sealed interface Entry {
 
   /// The log of a real node shows a milestone `count` times. Without such an entry, it could not be
   /// observed.
-  record MilestoneLogged(String node, Milestone milestone, long count) implements Entry {}
+  record MilestoneLogged(String node, ServerMilestone milestone, long count) implements Entry {}
 
   /// The nodes have declared these features.
   record FeaturesDeclared(SortedSet<Feature> features) implements Entry {}
@@ -208,7 +208,7 @@ public sealed interface Entry {
   record Panicked(String node, String reason) implements Entry {}
 
   /// A simulation has exceeded a limit while `node` was handling an input, which ends the run.
-  record LimitExceeded(String node, Limit limit, String evidence) implements Entry {}
+  record LimitExceeded(String node, RunawayLimit limit, String evidence) implements Entry {}
 
   /// A node has logged a line that its system declares to be a crash. It may still be running.
   ///

@@ -4,7 +4,7 @@ import dev.labrys.history.Event;
 import dev.labrys.history.Operation;
 import dev.labrys.history.io.HistoryReader;
 import dev.labrys.history.io.ReadOptions;
-import dev.labrys.history.io.Tail;
+import dev.labrys.history.io.TornTailPolicy;
 import dev.labrys.history.record.node.Observer;
 import dev.labrys.sdk.node.Feature;
 import java.io.IOException;
@@ -33,7 +33,8 @@ public record RunRecord(RunHistory history, RunEvents events, Optional<Path> nod
       throw new NoSuchFileException(files.history().toString());
     }
     try (HistoryReader reader =
-        HistoryReader.open(files.history(), ReadOptions.standard().withTail(Tail.RECOVER))) {
+        HistoryReader.open(
+            files.history(), ReadOptions.standard().withTail(TornTailPolicy.RECOVER))) {
       try {
         return read(reader, files);
       } catch (IllegalArgumentException e) {
@@ -61,7 +62,7 @@ public record RunRecord(RunHistory history, RunEvents events, Optional<Path> nod
       if (!(reader.event() instanceof Event.Note note)) {
         history.add(reader.event(), reader.line());
         events.extendTo(reader.event().time());
-      } else if (!Tail.isTorn(note)) {
+      } else if (!TornTailPolicy.isTorn(note)) {
         Entry entry = EntryCodec.decode(note);
         if (entry instanceof Entry.Finished finished && count < finished.events()) {
           throw new IllegalArgumentException(

@@ -183,7 +183,8 @@ final class RecorderTest {
       victim.destroyForcibly().waitFor();
     }
 
-    History history = HistoryReader.read(file, ReadOptions.standard().withTail(Tail.RECOVER));
+    History history =
+        HistoryReader.read(file, ReadOptions.standard().withTail(TornTailPolicy.RECOVER));
 
     assertThat(history.operations().stream().filter(Operation::isOk).count())
         .isGreaterThanOrEqualTo(flushed);

@@ -7,8 +7,8 @@ import dev.labrys.history.FaultInterval;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.HistoryReader;
 import dev.labrys.history.io.ReadOptions;
-import dev.labrys.history.record.node.Limit;
 import dev.labrys.history.record.node.Observer;
+import dev.labrys.history.record.node.RunawayLimit;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Output;
@@ -79,11 +79,11 @@ final class RunRecordTest {
           new Entry.RolloutEnded("upgrade", false),
           new Entry.VersionStarted("n1", "1.2.3"),
           new Entry.StartTimeout(5),
-          new Entry.LimitExceeded("n1", Limit.TIMERS, "too many timers"),
+          new Entry.LimitExceeded("n1", RunawayLimit.TIMERS, "too many timers"),
           new Entry.FeaturesDeclared(new TreeSet<>(Set.of(Feature.STATE, Feature.LOG))),
           new Entry.FeatureReported(Feature.LOG),
           new Entry.Configured("1.0", new TreeMap<>(Map.of("reads", "log")), List.of("reads=log")),
-          new Entry.MilestoneLogged("n1", Milestone.COMPACTION, 3),
+          new Entry.MilestoneLogged("n1", ServerMilestone.COMPACTION, 3),
           new Entry.SnapshotSeen("n1", 10),
           new Entry.Reached(new TreeMap<>(Map.of("split-vote", 2L))),
           new Entry.Continued("No Crash"),

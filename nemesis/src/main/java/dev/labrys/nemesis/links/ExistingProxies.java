@@ -8,8 +8,8 @@ import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.HostLease;
+import dev.labrys.cluster.host.TryAll;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.model.Toxic;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
@@ -53,7 +53,7 @@ public final class ExistingProxies implements Links {
 
   private static Optional<String> probe(Collection<URI> urls) {
     try {
-      BestEffort.forEachInParallel(urls, url -> server(url).find(name(url)));
+      TryAll.forEachInParallel(urls, url -> server(url).find(name(url)));
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of("check 'toxiproxy' in the cluster file: " + e.getMessage());
@@ -72,7 +72,7 @@ public final class ExistingProxies implements Links {
 
   /// Heals the proxies at the given URLs.
   public static void main(String... urls) throws IOException {
-    BestEffort.forEach(List.of(urls), url -> apply(URI.create(url), State.HEALTHY));
+    TryAll.forEach(List.of(urls), url -> apply(URI.create(url), State.HEALTHY));
   }
 
   @Override
@@ -111,7 +111,7 @@ public final class ExistingProxies implements Links {
       proxies.values().forEach(url -> undo.add(url.toString()));
       lease.arm(FAULT, undo);
     }
-    BestEffort.forEachInParallel(
+    TryAll.forEachInParallel(
         proxies.entrySet(),
         proxy -> {
           State desired = stateOf(proxy.getKey(), states);

@@ -3,7 +3,7 @@ package dev.labrys.nemesis.links;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.Links;
-import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.TryAll;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import eu.rekawek.toxiproxy.model.ToxicList;
@@ -70,7 +70,7 @@ final class ToxicProxy {
     try {
       proxy.add(Map.of());
     } catch (IOException e) {
-      BestEffort.closeAfter(e, proxy::delete);
+      TryAll.closeAfter(e, proxy::delete);
       throw e;
     }
     return proxy;

@@ -6,9 +6,9 @@ import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.OwnerTag;
+import dev.labrys.cluster.host.TryAll;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,7 +138,7 @@ public final class ToxiproxyLinks implements Links {
   public synchronized void set(Map<DirectedLink, LinkState> linkStates) throws IOException {
     // A cut may close the connections.
     boolean _ = findConnections();
-    BestEffort.forEach(
+    TryAll.forEach(
         proxies.entrySet(),
         entry -> {
           Map<ToxicDirection, Optional<LinkState>> desired = new EnumMap<>(ToxicDirection.class);
@@ -188,6 +188,6 @@ public final class ToxiproxyLinks implements Links {
   public synchronized void close() throws IOException {
     List<ToxicProxy> deleted = List.copyOf(proxies.values());
     proxies.clear();
-    BestEffort.forEach(deleted, ToxicProxy::delete);
+    TryAll.forEach(deleted, ToxicProxy::delete);
   }
 }

@@ -3,9 +3,9 @@ package dev.labrys.nemesis.liveness;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.nemesis.Condition;
 import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultFeasibility;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.FaultOption;
-import dev.labrys.nemesis.Feasible;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.Plan.Length;
 import dev.labrys.nemesis.Plan.Step;
@@ -71,7 +71,7 @@ public record SleepStall(
 
   /// Returns whether a cluster supports all faults of the plan.
   public boolean isSupportedBy(Capabilities capabilities) {
-    return Feasible.unsupported(plan().faults(), capabilities).isEmpty();
+    return FaultFeasibility.unsupported(plan().faults(), capabilities).isEmpty();
   }
 
   /// Returns a duration of the load that leaves time for the first election, the plan, and the

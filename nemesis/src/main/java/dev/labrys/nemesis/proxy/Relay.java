@@ -35,7 +35,7 @@ final class Relay {
   private final EventLoop loop;
   private final @Nullable FrameScanner scanner;
   private final Runnable onData;
-  private final Transit transit;
+  private final InFlightQueue transit;
   private Optional<LinkState> state = Optional.empty();
   private @Nullable Channel from;
   private @Nullable Channel to;
@@ -50,7 +50,7 @@ final class Relay {
   Relay(EventLoop loop, Optional<FrameScanner> scanner, RandomGenerator random, Runnable onData) {
     this.loop = loop;
     this.scanner = scanner.orElse(null);
-    this.transit = new Transit(random);
+    this.transit = new InFlightQueue(random);
     this.onData = onData;
   }
 

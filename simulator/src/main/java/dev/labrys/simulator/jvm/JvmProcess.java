@@ -112,8 +112,8 @@ public final class JvmProcess implements ServerProcess, Devices {
     startup.provideFiles(machine);
     Map<String, String> templates = new TreeMap<>();
     startup.templates().forEach((path, text) -> templates.put(path.toString(), text));
-    Boot boot =
-        new Boot(
+    JvmBootParameters boot =
+        new JvmBootParameters(
             command.arguments(),
             command.properties(),
             startup.launch().environment(),
@@ -140,14 +140,15 @@ public final class JvmProcess implements ServerProcess, Devices {
     switch (output) {
       case Output.Send send when send.to() == Network.SIBLING ->
           machine.network.receive(Network.SIBLING, send.data());
-      case Output.Append(String file, byte[] data) when file.equals(Boot.EVENTS) ->
+      case Output.Append(String file, byte[] data) when file.equals(JvmBootParameters.EVENTS) ->
           listener.report(data);
-      case Output.Append(String file, byte[] code) when file.equals(Boot.EXIT_CODE) ->
+      case Output.Append(String file, byte[] code) when file.equals(JvmBootParameters.EXIT_CODE) ->
           exited(Byte.toUnsignedInt(code[0]));
-      case Output.Append(String file, byte[] message) when file.equals(Boot.REFUSALS) ->
+      case Output.Append(String file, byte[] message)
+          when file.equals(JvmBootParameters.REFUSALS) ->
           refusals.add(new String(message, StandardCharsets.UTF_8));
-      case Output.Append(String file, byte[] ports) when file.equals(Boot.PORTS) ->
-          machine.network.setSiblingPorts(Boot.decodePorts(ports));
+      case Output.Append(String file, byte[] ports) when file.equals(JvmBootParameters.PORTS) ->
+          machine.network.setSiblingPorts(JvmBootParameters.decodePorts(ports));
       case Output.Print(String line) -> listener.print(line);
       case Output.Crash(String reason) ->
           throw new AdapterException("the JVM that simulates the nodes has failed: " + reason);

@@ -148,7 +148,7 @@ final class Call {
     return (arguments[index] & flag) != 0;
   }
 
-  Description description(int index) throws SystemError {
+  OpenFileDescription description(int index) throws SystemError {
     return process.descriptors.get(integer(index));
   }
 

@@ -19,12 +19,12 @@ final class DescriptorTable {
   final BitSet closesOnExec = new BitSet();
 
   private final Machine machine;
-  private final Map<Integer, Description> open = new HashMap<>();
+  private final Map<Integer, OpenFileDescription> open = new HashMap<>();
   private final BitSet used = new BitSet();
 
   DescriptorTable(Machine machine, Descriptor console) {
     this(machine);
-    Description standard = new Description(console, Description.O_RDWR);
+    OpenFileDescription standard = new OpenFileDescription(console, OpenFileDescription.O_RDWR);
     IntStream.rangeClosed(0, 2).forEach(fd -> set(fd, standard, false));
   }
 
@@ -38,17 +38,17 @@ final class DescriptorTable {
     return copy;
   }
 
-  Optional<Description> find(int fd) {
+  Optional<OpenFileDescription> find(int fd) {
     return Optional.ofNullable(open.get(fd));
   }
 
-  Description get(int fd) throws SystemError {
+  OpenFileDescription get(int fd) throws SystemError {
     return find(fd).orElseThrow(() -> new SystemError(Errno.EBADF));
   }
 
   /// Returns whether a descriptor has the given flags, and nothing to read.
   boolean isQuiet(int fd, int flags) {
-    Description description = open.get(fd);
+    OpenFileDescription description = open.get(fd);
     return description != null
         && (description.flags & flags) == flags
         && description.target instanceof Pollable target
@@ -56,17 +56,18 @@ final class DescriptorTable {
   }
 
   int open(Descriptor target, int flags) throws SystemError {
-    return add(0, new Description(target, flags), (flags & Description.O_CLOEXEC) != 0);
+    return add(
+        0, new OpenFileDescription(target, flags), (flags & OpenFileDescription.O_CLOEXEC) != 0);
   }
 
-  int add(int lowest, Description description, boolean isClosedOnExec) throws SystemError {
+  int add(int lowest, OpenFileDescription description, boolean isClosedOnExec) throws SystemError {
     Errno.EINVAL.failIf(lowest < 0);
     int fd = used.nextClearBit(lowest);
     Errno.EMFILE.failIf(fd >= LIMIT);
     return set(fd, description, isClosedOnExec);
   }
 
-  int set(int fd, Description description, boolean isClosedOnExec) {
+  int set(int fd, OpenFileDescription description, boolean isClosedOnExec) {
     description.references++;
     close(fd);
     open.put(fd, description);
@@ -77,7 +78,7 @@ final class DescriptorTable {
 
   /// Returns whether the descriptor was open.
   boolean close(int fd) {
-    Description description = open.remove(fd);
+    OpenFileDescription description = open.remove(fd);
     if (description == null) {
       return false;
     }

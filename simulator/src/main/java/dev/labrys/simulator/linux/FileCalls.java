@@ -95,7 +95,7 @@ final class FileCalls {
   }
 
   private static long seek(Call call) throws IOException {
-    Description description = call.description(0);
+    OpenFileDescription description = call.description(0);
     description.lastListed = "";
     if (description.target instanceof Device.RealFile real) {
       real.position = target(call, real.position, Files.size(real.path));
@@ -116,7 +116,7 @@ final class FileCalls {
 
   private static long list(Call call) throws IOException {
     Errno.ENOTDIR.failIf(!FileStatus.ofDescriptor(call).isDirectory());
-    Description directory = call.description(0);
+    OpenFileDescription directory = call.description(0);
     NavigableMap<String, FileStatus> entries = new TreeMap<>();
     if (directory.target instanceof Device.RealFile real) {
       for (String name : FileTrees.names(real.path)) {

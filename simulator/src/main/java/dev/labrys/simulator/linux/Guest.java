@@ -108,15 +108,15 @@ final class Guest implements AutoCloseable {
   void resume() {
     VarHandle.releaseFence();
     set(Field.TURN, STUB_TURN);
-    RealCall.FUTEX.call(address, FUTEX_WAKE, 1);
+    HostSyscall.FUTEX.call(address, FUTEX_WAKE, 1);
     awaitRequest();
   }
 
   /// The stub limits the CPU time until its next request, and never blocks.
   private void awaitRequest() {
     while (get(Field.TURN) == STUB_TURN) {
-      RealCall.FUTEX.attempt(address, FUTEX_WAIT, STUB_TURN, address + TIMEOUT);
-      if (get(Field.TURN) == STUB_TURN && RealCall.WAIT4.attempt(pid, 0, WNOHANG) != 0) {
+      HostSyscall.FUTEX.attempt(address, FUTEX_WAIT, STUB_TURN, address + TIMEOUT);
+      if (get(Field.TURN) == STUB_TURN && HostSyscall.WAIT4.attempt(pid, 0, WNOHANG) != 0) {
         pid = 0;
         throw new AdapterException(
             "a simulated process was killed from outside, perhaps for lack of memory");
@@ -199,7 +199,7 @@ final class Guest implements AutoCloseable {
     byte[] data = new byte[length];
     for (int done = 0; done < length; done += BUFFER_BYTES) {
       int count = Math.min(length - done, BUFFER_BYTES);
-      transfer(RealCall.PROCESS_VM_READV, from + done, count);
+      transfer(HostSyscall.PROCESS_VM_READV, from + done, count);
       box.get(BUFFER, data, done, count);
     }
     return data;
@@ -209,11 +209,11 @@ final class Guest implements AutoCloseable {
     for (int done = 0; done < length; done += BUFFER_BYTES) {
       int count = Math.min(length - done, BUFFER_BYTES);
       box.put(BUFFER, data, offset + done, count);
-      transfer(RealCall.PROCESS_VM_WRITEV, to + done, count);
+      transfer(HostSyscall.PROCESS_VM_WRITEV, to + done, count);
     }
   }
 
-  private void transfer(RealCall call, long remote, int length) throws SystemError {
+  private void transfer(HostSyscall call, long remote, int length) throws SystemError {
     box.putLong(LOCAL_VECTOR, address + BUFFER).putLong(LOCAL_VECTOR + Long.BYTES, length);
     box.putLong(REMOTE_VECTOR, remote).putLong(REMOTE_VECTOR + Long.BYTES, length);
     Errno.EFAULT.failIf(
@@ -223,8 +223,8 @@ final class Guest implements AutoCloseable {
   @Override
   public void close() {
     if (pid > 0) {
-      RealCall.KILL.attempt(pid, SimProcess.SIGKILL);
-      RealCall.WAIT4.attempt(pid);
+      HostSyscall.KILL.attempt(pid, SimProcess.SIGKILL);
+      HostSyscall.WAIT4.attempt(pid);
     }
     file.close();
   }

@@ -48,9 +48,9 @@ public final class Machine implements Kernel, AutoCloseable {
 
   public final Network network;
   public final Volume volume = new Volume(this);
-  public final FileView files;
+  public final GuestPathResolver files;
 
-  final Installation installation;
+  final SharedMachineConfig installation;
   final RandomGenerator random;
 
   /// The processes that have not exited, the latest first.
@@ -70,7 +70,7 @@ public final class Machine implements Kernel, AutoCloseable {
 
   public Machine(
       int number,
-      Installation installation,
+      SharedMachineConfig installation,
       RandomGenerator random,
       long nowNanos,
       Devices devices) {
@@ -80,7 +80,7 @@ public final class Machine implements Kernel, AutoCloseable {
     this.devices = devices;
     this.clock = new Clock(random, nowNanos);
     this.network = new Network(this, random);
-    this.files = new FileView(this);
+    this.files = new GuestPathResolver(this);
   }
 
   /// Starts a program, which is sought on the `PATH` of its environment.

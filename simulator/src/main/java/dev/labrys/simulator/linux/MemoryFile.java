@@ -23,11 +23,11 @@ final class MemoryFile implements SharedMemory, AutoCloseable {
 
   MemoryFile(long capacity) {
     try (Arena arena = Arena.ofConfined()) {
-      fd = RealCall.MEMFD_CREATE.call(arena.allocateFrom("labrys").address(), MFD_CLOEXEC);
+      fd = HostSyscall.MEMFD_CREATE.call(arena.allocateFrom("labrys").address(), MFD_CLOEXEC);
     }
     bytes =
-        RealCall.MEMORY.asSlice(
-            RealCall.MMAP.call(0, capacity, PROT_READ_WRITE, MAP_SHARED, fd), capacity);
+        HostSyscall.MEMORY.asSlice(
+            HostSyscall.MMAP.call(0, capacity, PROT_READ_WRITE, MAP_SHARED, fd), capacity);
   }
 
   Path path() {
@@ -68,14 +68,14 @@ final class MemoryFile implements SharedMemory, AutoCloseable {
   @Override
   public void resize(long length) {
     if (length != size) {
-      RealCall.FTRUNCATE.call(fd, length);
+      HostSyscall.FTRUNCATE.call(fd, length);
       size = length;
     }
   }
 
   @Override
   public void close() {
-    RealCall.MUNMAP.call(bytes.address(), bytes.byteSize());
-    RealCall.CLOSE.call(fd);
+    HostSyscall.MUNMAP.call(bytes.address(), bytes.byteSize());
+    HostSyscall.CLOSE.call(fd);
   }
 }

@@ -33,9 +33,9 @@ final class PathCalls {
 
   private static final Map<Integer, StandardOpenOption> OPTIONS =
       Map.of(
-          Description.O_WRONLY,
+          OpenFileDescription.O_WRONLY,
           StandardOpenOption.WRITE,
-          Description.O_RDWR,
+          OpenFileDescription.O_RDWR,
           StandardOpenOption.WRITE,
           O_CREAT,
           StandardOpenOption.CREATE,
@@ -43,7 +43,7 @@ final class PathCalls {
           StandardOpenOption.CREATE_NEW,
           O_TRUNC,
           StandardOpenOption.TRUNCATE_EXISTING,
-          Description.O_APPEND,
+          OpenFileDescription.O_APPEND,
           StandardOpenOption.APPEND,
           O_DSYNC,
           StandardOpenOption.SYNC);
@@ -52,7 +52,9 @@ final class PathCalls {
 
   static void register(CallTable table) {
     table.on("open", call -> open(call, path(call, 0), call.integer(1)));
-    table.on("creat", call -> open(call, path(call, 0), O_CREAT | O_TRUNC | Description.O_WRONLY));
+    table.on(
+        "creat",
+        call -> open(call, path(call, 0), O_CREAT | O_TRUNC | OpenFileDescription.O_WRONLY));
     table.on("openat", call -> open(call, pathAt(call, 0), call.integer(2)));
     table.command("mkdir", call -> mkdir(call, path(call, 0)));
     table.command("mkdirat", call -> mkdir(call, pathAt(call, 0)));
@@ -125,13 +127,13 @@ final class PathCalls {
     if (call.integer(index) == AT_FDCWD) {
       return call.process.directory;
     }
-    Description description = call.description(index);
+    OpenFileDescription description = call.description(index);
     return description.target instanceof Device.RealFile file
         ? Path.of(call.machine.installation.inside(file.path.toString()))
         : call.machine.volume.pathOf(description.as(OpenFile.class, Errno.ENOTDIR).inode);
   }
 
-  private static FileView.Place locate(Call call, Path path, boolean followsLink)
+  private static GuestPathResolver.Place locate(Call call, Path path, boolean followsLink)
       throws SystemError {
     return call.machine.files.locate(path, followsLink, call.process);
   }
@@ -141,7 +143,7 @@ final class PathCalls {
   }
 
   private static FileStatus status(Call call, Path path, boolean followsLink) throws IOException {
-    FileView.Place place = locate(call, path, followsLink);
+    GuestPathResolver.Place place = locate(call, path, followsLink);
     return place.isReal()
         ? FileStatus.of(call.machine, place.path(), followsLink)
         : FileStatus.of(call.machine, call.machine.volume.get(place.path()));
@@ -161,7 +163,7 @@ final class PathCalls {
     };
   }
 
-  private static Descriptor openFile(Call call, FileView.Place place, int flags)
+  private static Descriptor openFile(Call call, GuestPathResolver.Place place, int flags)
       throws IOException {
     Set<StandardOpenOption> options =
         OPTIONS.keySet().stream()
@@ -179,7 +181,7 @@ final class PathCalls {
   }
 
   private static void mkdir(Call call, Path path) throws SystemError {
-    FileView.Place place = locate(call, path, false);
+    GuestPathResolver.Place place = locate(call, path, false);
     Errno.EEXIST.failIf(place.isReal() && Files.exists(place.path()));
     call.machine.volume.create(call.machine.files.writable(place), true);
   }
@@ -210,7 +212,7 @@ final class PathCalls {
     Path target = call.process.program;
     if (!path.equals(Path.of("/proc/self/exe"))) {
       Errno.EINVAL.failIf(!status(call, path, false).isLink());
-      FileView.Place link = locate(call, path, false);
+      GuestPathResolver.Place link = locate(call, path, false);
       target =
           link.isReal()
               ? Files.readSymbolicLink(link.path())

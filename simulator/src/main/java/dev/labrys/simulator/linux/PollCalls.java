@@ -134,11 +134,11 @@ final class PollCalls {
   private static long counter(Call call, int initial) throws SystemError {
     EventCounter counter = new EventCounter();
     counter.add(initial);
-    return call.open(counter, Description.O_RDWR | call.integer(1));
+    return call.open(counter, OpenFileDescription.O_RDWR | call.integer(1));
   }
 
   private static void setTimer(Call call) throws SystemError {
-    Description timer = call.description(0);
+    OpenFileDescription timer = call.description(0);
     Clock clock = call.machine.clock();
     timer.as(EventCounter.class, Errno.EINVAL).clear();
     clock.cancel(timer.alarm);
@@ -155,7 +155,8 @@ final class PollCalls {
     }
   }
 
-  private static void arm(Clock clock, Description timer, long delayNanos, long periodNanos) {
+  private static void arm(
+      Clock clock, OpenFileDescription timer, long delayNanos, long periodNanos) {
     timer.alarm =
         clock.after(
             Math.max(0, delayNanos),

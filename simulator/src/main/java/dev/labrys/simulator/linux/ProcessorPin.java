@@ -25,8 +25,8 @@ public final class ProcessorPin implements AutoCloseable {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment mask = arena.allocate(JAVA_LONG, MASK_WORDS);
       MemorySegment current = arena.allocate(JAVA_LONG);
-      RealCall.SCHED_GETAFFINITY.call(0, mask.byteSize(), mask.address());
-      RealCall.GETCPU.call(current.address());
+      HostSyscall.SCHED_GETAFFINITY.call(0, mask.byteSize(), mask.address());
+      HostSyscall.GETCPU.call(current.address());
       allowed = BitSet.valueOf(mask.toArray(JAVA_LONG));
       synchronized (TAKEN) {
         processor =
@@ -47,7 +47,7 @@ public final class ProcessorPin implements AutoCloseable {
   private static void apply(BitSet processors) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment mask = arena.allocateFrom(JAVA_LONG, processors.toLongArray());
-      RealCall.SCHED_SETAFFINITY.attempt(0, mask.byteSize(), mask.address());
+      HostSyscall.SCHED_SETAFFINITY.attempt(0, mask.byteSize(), mask.address());
     }
   }
 

@@ -151,7 +151,7 @@ public final class SimProcess {
         Stream.of(stub.resolve("stub"), guest().mailbox(), stub.resolve("vdso.so"), real)
             .map(Path::toString)
             .toList());
-    guest().adopt(RealCall.spawn(words, environment));
+    guest().adopt(HostSyscall.spawn(words, environment));
   }
 
   private void replaceGuest() {
@@ -238,7 +238,7 @@ public final class SimProcess {
     running.set(Guest.Field.QUIET_EPOLL, descriptors.isQuiet(lastEpoll, 0) ? lastEpoll : -1);
     running.set(
         Guest.Field.DRAINED_FD,
-        descriptors.isQuiet(lastRead, Description.O_NONBLOCK) ? lastRead : -1);
+        descriptors.isQuiet(lastRead, OpenFileDescription.O_NONBLOCK) ? lastRead : -1);
     running.resume();
     machine.clock().advanceTo(running.get(Guest.Field.NOW));
     Call call = new Call(this);

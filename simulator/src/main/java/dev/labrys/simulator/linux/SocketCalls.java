@@ -106,7 +106,8 @@ final class SocketCalls {
 
   private static int open(Call call, Descriptor socket, int flags, boolean isUnix)
       throws SystemError {
-    int fd = call.process.descriptors.open(socket, (flags & ~TYPE_MASK) | Description.O_RDWR);
+    int fd =
+        call.process.descriptors.open(socket, (flags & ~TYPE_MASK) | OpenFileDescription.O_RDWR);
     call.process.descriptors.get(fd).isUnixSocket = isUnix;
     return fd;
   }

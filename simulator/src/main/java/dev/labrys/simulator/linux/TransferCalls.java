@@ -42,16 +42,16 @@ final class TransferCalls {
         "close", call -> Errno.EBADF.failIf(!call.process.descriptors.close(call.integer(0))));
     table.on("dup", call -> call.process.descriptors.add(0, call.description(0), false));
     table.on("dup2", call -> duplicate(call, false));
-    table.on("dup3", call -> duplicate(call, call.has(2, Description.O_CLOEXEC)));
+    table.on("dup3", call -> duplicate(call, call.has(2, OpenFileDescription.O_CLOEXEC)));
     table.on("fcntl", TransferCalls::fcntl);
     table.command("ioctl", TransferCalls::ioctl);
   }
 
   /// @param flags the flags of `recv`
   static long read(Call call, Buffers buffers, int flags) throws IOException {
-    Description source = call.description(0);
+    OpenFileDescription source = call.description(0);
     boolean waits = source.isBlocking() && (flags & MSG_DONTWAIT) == 0;
-    Errno.EBADF.failIf((source.flags & Description.O_WRONLY) != 0);
+    Errno.EBADF.failIf((source.flags & OpenFileDescription.O_WRONLY) != 0);
     if (source.target instanceof TcpSocket socket && socket.connected().available() > 0) {
       if (waits
           && (flags & MSG_WAITALL) != 0
@@ -79,7 +79,7 @@ final class TransferCalls {
 
   /// @param flags the flags of `send`
   static long write(Call call, Buffers buffers, int flags) throws IOException {
-    Description description = call.description(0);
+    OpenFileDescription description = call.description(0);
     Descriptor target = description.target;
     boolean waits = description.isBlocking() && (flags & MSG_DONTWAIT) == 0;
     ByteBuffer data =
@@ -111,7 +111,7 @@ final class TransferCalls {
 
   private static long fcntl(Call call) throws IOException {
     DescriptorTable table = call.process.descriptors;
-    Description description = call.description(0);
+    OpenFileDescription description = call.description(0);
     return switch (call.integer(1)) {
       case F_DUPFD, F_DUPFD_CLOEXEC ->
           table.add(call.integer(2), description, call.integer(1) == F_DUPFD_CLOEXEC);
@@ -131,7 +131,7 @@ final class TransferCalls {
   }
 
   private static void ioctl(Call call) throws IOException {
-    Description description = call.description(0);
+    OpenFileDescription description = call.description(0);
     switch (call.integer(1)) {
       case FIONREAD ->
           call.putInt(
@@ -139,8 +139,8 @@ final class TransferCalls {
       case FIONBIO -> description.setBlocking(call.get(call.word(2), Integer.BYTES).getInt() == 0);
       case FIOCLEX, FIONCLEX ->
           call.process.descriptors.closesOnExec.set(call.integer(0), call.integer(1) == FIOCLEX);
-      case Interfaces.SIOCGIFCONF -> Interfaces.list(call);
-      default -> Interfaces.describe(call);
+      case NetworkInterfaceIoctls.SIOCGIFCONF -> NetworkInterfaceIoctls.list(call);
+      default -> NetworkInterfaceIoctls.describe(call);
     }
   }
 }

@@ -2,10 +2,10 @@ package dev.labrys.simulator.protocol;
 
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.TemporaryFolders;
-import dev.labrys.history.record.Shortage;
+import dev.labrys.history.record.ResourceShortage;
 import dev.labrys.history.record.UnexpectedExit;
 import dev.labrys.history.record.node.AdapterException;
-import dev.labrys.history.record.node.Limit;
+import dev.labrys.history.record.node.RunawayLimit;
 import dev.labrys.sdk.internal.Breakpoint;
 import dev.labrys.sdk.internal.InputCodec;
 import dev.labrys.sdk.internal.LineReader;
@@ -71,7 +71,7 @@ final class Child {
   /// The step ran out of time or of a resource, for which this run may not be to blame.
   ///
   /// @param dependsOnHost whether other processes can cause this, and not only earlier runs
-  record Exhausted(Limit limit, boolean dependsOnHost, String evidence) implements Ending {}
+  record Exhausted(RunawayLimit limit, boolean dependsOnHost, String evidence) implements Ending {}
 
   private Child(ChildProcess process, Pipes pipes, Duration stepTimeout) {
     this.process = process;
@@ -223,7 +223,7 @@ final class Child {
         close();
         throw new AdapterException(reason.replace("\t", "\n"));
       } else if (output instanceof Output.Crash(String reason)
-          && Shortage.ANY.isReportedIn(reason)) {
+          && ResourceShortage.ANY.isReportedIn(reason)) {
         return shortage(node, reason);
       } else if (!(output instanceof Output.Print || output instanceof Output.Ran)) {
         in.addTo(checksum);
@@ -237,7 +237,7 @@ final class Child {
       }
     }
     return exhausted(
-        Limit.OUTPUTS,
+        RunawayLimit.OUTPUTS,
         "n%d sent more than %,d lines in one step, ending with %s"
             .formatted(node, maxOutputs, in.quote()));
   }
@@ -257,7 +257,7 @@ final class Child {
     }
     if (watchdog.hasTimedOut()) {
       return exhausted(
-          Limit.STEP_TIME,
+          RunawayLimit.STEP_TIME,
           "n%d sent no 'done' within %d s".formatted(node, stepTimeout.toSeconds()));
     }
     if (Thread.currentThread().isInterrupted()) {
@@ -269,7 +269,7 @@ final class Child {
     }
     if (code == UnexpectedExit.KILLED) {
       return exhausted(
-          Limit.RESOURCES,
+          RunawayLimit.RESOURCES,
           "the program was killed by signal 9, as for lack of memory, in a step of n" + node);
     }
     close();
@@ -284,13 +284,13 @@ final class Child {
   private Exhausted shortage(int node, String reason) {
     close();
     return new Exhausted(
-        Limit.RESOURCES,
-        !Shortage.PROCESS.isReportedIn(reason),
+        RunawayLimit.RESOURCES,
+        !ResourceShortage.PROCESS.isReportedIn(reason),
         "a step of n%d ran out of a resource: %s".formatted(node, reason.replace("\t", "\n")));
   }
 
-  private Exhausted exhausted(Limit limit, String problem) {
-    String stack = limit == Limit.STEP_TIME ? process.describeStack() : "";
+  private Exhausted exhausted(RunawayLimit limit, String problem) {
+    String stack = limit == RunawayLimit.STEP_TIME ? process.describeStack() : "";
     close();
     return new Exhausted(limit, true, problem + "\n" + describeStep() + stack);
   }

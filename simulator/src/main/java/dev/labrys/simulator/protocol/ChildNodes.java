@@ -1,8 +1,8 @@
 package dev.labrys.simulator.protocol;
 
 import dev.labrys.history.record.node.AdapterException;
-import dev.labrys.history.record.node.Limit;
 import dev.labrys.history.record.node.LimitException;
+import dev.labrys.history.record.node.RunawayLimit;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.api.Debuggee;
@@ -105,7 +105,7 @@ final class ChildNodes implements Nodes {
         .ifPresent(pause -> pause.accept(child.debug(node, nowNanos, input)));
     Child.Ending ending = firstAttempt(node, nowNanos, input);
     if (ending instanceof Child.Exhausted first) {
-      if (isFirstStart && first.limit() == Limit.STEP_TIME) {
+      if (isFirstStart && first.limit() == RunawayLimit.STEP_TIME) {
         throw child.fail("hung or did not flush: it sent no 'done'");
       }
       blameIfOwn(first, node);
@@ -119,7 +119,7 @@ final class ChildNodes implements Nodes {
     switch (ending) {
       case Child.Done done -> remember(new Exchange(node, nowNanos, input, done));
       case Child.Exhausted again -> {
-        if (again.limit() == Limit.STEP_TIME) {
+        if (again.limit() == RunawayLimit.STEP_TIME) {
           pool.rememberHang(fingerprint, again);
         }
         throw new LimitException(again.limit(), node, again.evidence());
@@ -146,7 +146,7 @@ final class ChildNodes implements Nodes {
     }
     Child.Ending ending =
         child.step(node, nowNanos, input, maxOutputs(), outputs::add, REPEATED_HANG_TIMEOUT);
-    if (ending instanceof Child.Exhausted again && again.limit() == Limit.STEP_TIME) {
+    if (ending instanceof Child.Exhausted again && again.limit() == RunawayLimit.STEP_TIME) {
       throw new LimitException(again.limit(), node, hang.get().evidence());
     }
     return ending;

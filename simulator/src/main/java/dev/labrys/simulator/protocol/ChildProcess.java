@@ -2,7 +2,7 @@ package dev.labrys.simulator.protocol;
 
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.ExternalCommand;
-import dev.labrys.history.record.Shortage;
+import dev.labrys.history.record.ResourceShortage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -162,7 +162,7 @@ final class ChildProcess {
   /// Returns whether the last output of the process reports a lack of resources, which may precede
   /// a fatal error.
   synchronized boolean reportsShortage() {
-    return Shortage.ANY.isReportedIn(
+    return ResourceShortage.ANY.isReportedIn(
         unread.toString(StandardCharsets.UTF_8) + new String(tail, StandardCharsets.UTF_8));
   }
 

@@ -20,7 +20,7 @@ import dev.labrys.cluster.Tactic;
 import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.WallClock;
 import dev.labrys.cluster.config.Durations;
-import dev.labrys.cluster.membership.Rejoins;
+import dev.labrys.cluster.membership.MemberRejoins;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.NodeState;
@@ -56,7 +56,7 @@ import java.util.stream.Stream;
 /// Simulated machines that are operated like real ones. Methods that wait do so in virtual time, on
 /// the [#fibers].
 public final class ServerCluster
-    implements Rejoins.Members,
+    implements MemberRejoins.Members,
         Cluster.Addressable,
         Cluster.Supervised,
         Cluster.Storage,
@@ -73,7 +73,7 @@ public final class ServerCluster
   private final Fibers fibers;
   private final Program program;
   private final Capabilities capabilities;
-  private final Rejoins rejoins;
+  private final MemberRejoins rejoins;
   private final List<Member> members;
   private BiConsumer<NodeId, Release> onReleaseChange = (_, _) -> {};
   private Consumer<NodeId> onRoleChange = _ -> {};
@@ -88,7 +88,7 @@ public final class ServerCluster
     this.machines = (ServerNodes) simulation.processes().orElseThrow();
     this.fibers = new Fibers(simulation);
     this.program = system.program(new SimDialer(simulation, machines, fibers));
-    this.rejoins = new Rejoins(program);
+    this.rejoins = new MemberRejoins(program);
     this.members = simulation.nodes().stream().map(Member::new).toList();
     machines.launchWith(node -> members.get(node - 1).launch());
   }
@@ -266,7 +266,7 @@ public final class ServerCluster
 
   @Override
   public boolean completesRemovals() {
-    return Rejoins.areNeeded(program);
+    return MemberRejoins.areNeeded(program);
   }
 
   @Override

@@ -5,8 +5,8 @@ import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.api.Debuggee;
 import dev.labrys.simulator.api.Nodes;
-import dev.labrys.simulator.linux.FileView;
-import dev.labrys.simulator.os.file.Durability;
+import dev.labrys.simulator.linux.GuestPathResolver;
+import dev.labrys.simulator.os.file.PowerLossPolicy;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class ServerNodes implements Nodes {
     long nowNanos = clockNanos - originNanos;
     if (input instanceof Input.Start start) {
       Server.Setup setup = Objects.requireNonNull(launcher).apply(node);
-      Optional<Durability> powerLoss =
+      Optional<PowerLossPolicy> powerLoss =
           powerless.remove(node) ? Optional.of(platform.fileSystem()) : Optional.empty();
       ServerProcess.Startup startup =
           new ServerProcess.Startup(
@@ -82,7 +82,7 @@ public final class ServerNodes implements Nodes {
     return servers.values().stream().flatMap(server -> server.events.features().stream()).toList();
   }
 
-  /// See [FileView#gaps].
+  /// See [GuestPathResolver#gaps].
   public SortedSet<String> gaps() {
     return servers.values().stream()
         .flatMap(server -> server.machine.files.gaps().keySet().stream())

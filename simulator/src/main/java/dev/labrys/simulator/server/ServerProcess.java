@@ -5,9 +5,9 @@ import dev.labrys.cluster.NodeConditions;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.api.Debuggee;
-import dev.labrys.simulator.linux.Installation;
 import dev.labrys.simulator.linux.Machine;
-import dev.labrys.simulator.os.file.Durability;
+import dev.labrys.simulator.linux.SharedMachineConfig;
+import dev.labrys.simulator.os.file.PowerLossPolicy;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -41,8 +41,8 @@ public interface ServerProcess {
   /// @param files the text of further system files
   /// @param harmlessGaps the gaps in the model with which the system is known to start
   record Platform(
-      Installation installation,
-      Durability fileSystem,
+      SharedMachineConfig installation,
+      PowerLossPolicy fileSystem,
       Map<String, String> environment,
       Map<Path, String> files,
       Set<String> harmlessGaps) {}
@@ -58,7 +58,7 @@ public interface ServerProcess {
       Input.Start start,
       long originNanos,
       long nowNanos,
-      Optional<Durability> powerLoss) {
+      Optional<PowerLossPolicy> powerLoss) {
     /// Returns the text of the server's templates, by their paths.
     public Map<Path, String> templates() {
       Map<Path, String> files = new TreeMap<>();

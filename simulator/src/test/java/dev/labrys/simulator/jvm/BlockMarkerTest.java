@@ -3,7 +3,7 @@ package dev.labrys.simulator.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.sdk.Bugs;
-import dev.labrys.simulator.jvm.rewrite.BlockMarker;
+import dev.labrys.simulator.jvm.rewrite.BlockCoverageInstrumenter;
 import java.io.IOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
@@ -34,7 +34,7 @@ final class BlockMarkerTest {
     Path classes = Files.createDirectory(folder.resolve("classes"));
     Files.copy(Path.of("target/test-classes", file), classes.resolve("Library.class"));
 
-    BlockMarker.mark(List.of(classes), folder.resolve("marked.jar"));
+    BlockCoverageInstrumenter.mark(List.of(classes), folder.resolve("marked.jar"));
 
     try (JarFile jar = new JarFile(folder.resolve("marked.jar").toFile())) {
       byte[] marked = jar.getInputStream(jar.getEntry(file)).readAllBytes();

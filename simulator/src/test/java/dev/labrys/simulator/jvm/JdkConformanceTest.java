@@ -3,7 +3,7 @@ package dev.labrys.simulator.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.simulator.jvm.conformance.Conformance;
-import dev.labrys.simulator.os.file.Durability;
+import dev.labrys.simulator.os.file.PowerLossPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +35,7 @@ final class JdkConformanceTest {
     for (int seed = 0; seed < SEEDS; seed++) {
       try (TestCluster cluster =
           new TestCluster(
-              1, seed, Durability.EXT4, Programs.class.getName(), "conformance", name)) {
+              1, seed, PowerLossPolicy.EXT4, Programs.class.getName(), "conformance", name)) {
         cluster.simulation.start();
         assertThat(cluster.await("passed")).isEqualTo(name);
       }

@@ -11,7 +11,7 @@ import dev.labrys.cluster.Party;
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.SimNode;
-import dev.labrys.simulator.os.file.Durability;
+import dev.labrys.simulator.os.file.PowerLossPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,8 @@ final class OperatingSystemTest {
   private static final long SECOND = 1_000_000_000;
 
   private static TestCluster start(
-      int size, long seed, Durability model, String program, String argument) throws IOException {
+      int size, long seed, PowerLossPolicy model, String program, String argument)
+      throws IOException {
     TestCluster cluster =
         new TestCluster(size, seed, model, Programs.class.getName(), program, argument);
     cluster.simulation.after(0, cluster.simulation::start);
@@ -36,11 +37,11 @@ final class OperatingSystemTest {
   }
 
   private static TestCluster start(int size, String program) throws IOException {
-    return start(size, 1, Durability.EXT4, program, "-");
+    return start(size, 1, PowerLossPolicy.EXT4, program, "-");
   }
 
   /// Returns the files that survive in each of many runs.
-  private static Set<String> survivors(Durability model) throws IOException {
+  private static Set<String> survivors(PowerLossPolicy model) throws IOException {
     Set<String> always = new TreeSet<>(List.of("cut", "mapped", "synced", "unlinked", "unsynced"));
     for (int seed = 0; seed < 20; seed++) {
       try (TestCluster cluster = start(1, seed, model, "files", "-")) {
@@ -63,12 +64,12 @@ final class OperatingSystemTest {
 
   @Test
   void aSyncCoversOneFileOrDirectory() throws IOException {
-    assertThat(survivors(Durability.POSIX)).containsExactly("synced");
+    assertThat(survivors(PowerLossPolicy.POSIX)).containsExactly("synced");
   }
 
   @Test
   void aSyncOnExt4AlsoCoversDirectoryEntriesAndTruncatedPages() throws IOException {
-    assertThat(survivors(Durability.EXT4)).containsExactly("cut", "synced", "unlinked");
+    assertThat(survivors(PowerLossPolicy.EXT4)).containsExactly("cut", "synced", "unlinked");
   }
 
   @Test
@@ -174,7 +175,7 @@ final class OperatingSystemTest {
   }
 
   private static List<String> race(long seed) throws IOException {
-    try (TestCluster cluster = start(1, seed, Durability.EXT4, "race", "-")) {
+    try (TestCluster cluster = start(1, seed, PowerLossPolicy.EXT4, "race", "-")) {
       return List.of(cluster.await("order"), cluster.await("values"));
     }
   }
@@ -216,7 +217,7 @@ final class OperatingSystemTest {
 
   private static void assertAborts(String program, Path argument, String... texts)
       throws IOException {
-    try (TestCluster cluster = start(1, 1, Durability.EXT4, program, argument.toString())) {
+    try (TestCluster cluster = start(1, 1, PowerLossPolicy.EXT4, program, argument.toString())) {
       assertThatThrownBy(() -> cluster.simulation.run(SECOND))
           .isInstanceOf(AdapterException.class)
           .hasMessageContainingAll(texts);

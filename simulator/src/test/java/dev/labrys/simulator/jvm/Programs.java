@@ -215,7 +215,7 @@ final class Programs {
     System.out.println(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime());
     try {
       // Only the classes of the tests are on the simulated class path.
-      System.out.println(Boot.class);
+      System.out.println(JvmBootParameters.class);
     } catch (NoClassDefFoundError e) {
       e.printStackTrace(System.out);
     }

@@ -12,8 +12,8 @@ import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.Simulation;
 import dev.labrys.simulator.api.Nodes;
 import dev.labrys.simulator.api.SimulatedSystem;
-import dev.labrys.simulator.linux.Installation;
-import dev.labrys.simulator.os.file.Durability;
+import dev.labrys.simulator.linux.SharedMachineConfig;
+import dev.labrys.simulator.os.file.PowerLossPolicy;
 import dev.labrys.simulator.protocol.ChildPool;
 import dev.labrys.simulator.server.ServerProcess;
 import java.io.IOException;
@@ -37,8 +37,8 @@ import java.util.function.Consumer;
 final class TestCluster implements AutoCloseable {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final ChildPool POOL = build();
-  private static final Installation NO_PROGRAMS =
-      new Installation(() -> Path.of("no-stub"), new LinkedHashMap<>(), List.of());
+  private static final SharedMachineConfig NO_PROGRAMS =
+      new SharedMachineConfig(() -> Path.of("no-stub"), new LinkedHashMap<>(), List.of());
 
   final Simulation simulation;
 
@@ -48,14 +48,14 @@ final class TestCluster implements AutoCloseable {
   /// Runs the processes without clients, and reports each exit as a crash.
   private final class Processes implements Nodes {
     private final ServerProcess.Driver driver;
-    private final Durability model;
+    private final PowerLossPolicy model;
     private final Map<Integer, Running> running = new HashMap<>();
     private final Set<Integer> powerless = new HashSet<>();
     private Consumer<Output> outputs = _ -> {};
 
     private record Running(ServerProcess process, long originNanos) {}
 
-    Processes(Durability model, List<String> arguments) throws IOException {
+    Processes(PowerLossPolicy model, List<String> arguments) throws IOException {
       this.model = model;
       this.driver =
           JvmProcess.driver(
@@ -134,7 +134,7 @@ final class TestCluster implements AutoCloseable {
   private record System(Nodes open, Set<Feature> features, Map<String, String> settings)
       implements SimulatedSystem {}
 
-  TestCluster(int size, long seed, Durability model, String... arguments) throws IOException {
+  TestCluster(int size, long seed, PowerLossPolicy model, String... arguments) throws IOException {
     Nodes nodes = new Processes(model, List.of(arguments));
     simulation =
         new Simulation(

@@ -59,7 +59,7 @@ final class LinuxConformanceTest {
         Machine machine =
             new Machine(
                 1,
-                new Installation(() -> stub, new LinkedHashMap<>(), List.of()),
+                new SharedMachineConfig(() -> stub, new LinkedHashMap<>(), List.of()),
                 new Seed(seed).stream("machine"),
                 0,
                 devices)) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.host.Await;
 import dev.labrys.history.record.node.AdapterException;
-import dev.labrys.history.record.node.Limit;
 import dev.labrys.history.record.node.LimitException;
+import dev.labrys.history.record.node.RunawayLimit;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
@@ -173,7 +173,7 @@ final class ChildPoolTest {
           raise MemoryError() | RESOURCES
           send('crash MemoryError()') | RESOURCES
           """)
-  void failureThatRepeatsExceedsALimit(String statement, Limit limit) throws IOException {
+  void failureThatRepeatsExceedsALimit(String statement, RunawayLimit limit) throws IOException {
     try (ChildPool pool = impatientPool(statement);
         Nodes nodes = pool.open()) {
       assertThatThrownBy(() -> step(nodes, TIMER))

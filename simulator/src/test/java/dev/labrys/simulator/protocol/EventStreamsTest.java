@@ -3,7 +3,7 @@ package dev.labrys.simulator.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.labrys.checker.run.raft.Invariants;
+import dev.labrys.checker.run.raft.RaftInvariantChecker;
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.history.record.node.Envelope;
 import dev.labrys.history.record.node.Observer;
@@ -49,7 +49,7 @@ final class EventStreamsTest {
     streams =
         new EventStreams(
             List.of(file(1), file(2), file(3)),
-            features -> List.of(tracer, new Invariants(features, List.of(1, 2, 3), 3)));
+            features -> List.of(tracer, new RaftInvariantChecker(features, List.of(1, 2, 3), 3)));
     write(1, START);
     write(2, START);
   }

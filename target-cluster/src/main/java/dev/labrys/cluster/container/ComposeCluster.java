@@ -10,11 +10,11 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.Subnet;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.MachineCluster;
-import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeConditionInjector;
 import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
@@ -68,8 +68,8 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
     return ContainerCapabilities.of(
             engine,
             program,
-            MachineConditions.allUnsupported(UNSUPPORTED)
-                .with(MachineConditions.probeTracing())
+            NodeConditionInjector.allUnsupported(UNSUPPORTED)
+                .with(NodeConditionInjector.probeTracing())
                 .without(Capability.CHANGE_MEMBERS, UNSUPPORTED)
                 .with(program.offers()))
         .without(Capability.CHANGE_VERSIONS, UNSUPPORTED);
@@ -94,7 +94,7 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
       cluster.connect(_ -> network.host());
       return cluster;
     } catch (IOException | RuntimeException e) {
-      BestEffort.closeAfter(e, cluster::close);
+      TryAll.closeAfter(e, cluster::close);
       throw e;
     }
   }
@@ -266,7 +266,7 @@ public final class ComposeCluster extends MachineCluster<NodeContainer> {
   @Override
   public void close() throws IOException {
     try (Links _ = options.links();
-        MachineConditions _ = machine) {
+        NodeConditionInjector _ = machine) {
       removal.close();
     }
   }

@@ -4,9 +4,9 @@ import com.github.dockerjava.api.model.Info;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeConditionInjector;
 import dev.labrys.cluster.machine.NodeProvision;
-import dev.labrys.cluster.membership.Rejoins;
+import dev.labrys.cluster.membership.MemberRejoins;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public final class ContainerCapabilities {
   /// Probes the capabilities for containers that run `program`. Some faults require a
   /// [dev.labrys.cluster.machine.NodeProvision] before nodes start.
   public static Capabilities probe(Engine engine, Program program) throws IOException {
-    return of(engine, program, MachineConditions.probe(program));
+    return of(engine, program, NodeConditionInjector.probe(program));
   }
 
   /// Returns the capabilities of containers of `engine`.
@@ -43,7 +43,7 @@ public final class ContainerCapabilities {
             .with(
                 engine.isLocal()
                     ? Capabilities.none()
-                    : MachineConditions.allUnsupported(REMOTE_ENGINE));
+                    : NodeConditionInjector.allUnsupported(REMOTE_ENGINE));
     Path volumes = Path.of(String.valueOf(info.getDockerRootDir()), "volumes");
     if (!engine.isLocal() || !Files.isWritable(volumes)) {
       String reason = "this user has no write access to %s".formatted(volumes);
@@ -56,7 +56,7 @@ public final class ContainerCapabilities {
       if (program instanceof Program.LateTimers) {
         all = all.with(Capability.STALL_TIMERS);
       }
-      if (Rejoins.areNeeded(program)) {
+      if (MemberRejoins.areNeeded(program)) {
         all = all.without(Capability.CHANGE_MEMBERS, reason);
       }
     }

@@ -9,11 +9,11 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Release;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FreePorts;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.MachineCluster;
-import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeConditionInjector;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
 import java.io.Closeable;
@@ -95,7 +95,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
       ParallelStart.run(options.nodes(), cluster::startNode);
       return cluster;
     } catch (IOException | RuntimeException e) {
-      BestEffort.closeAfter(e, cluster::close);
+      TryAll.closeAfter(e, cluster::close);
       throw e;
     }
   }
@@ -276,7 +276,7 @@ public final class ContainerCluster extends MachineCluster<NodeContainer> {
   @Override
   public void close() throws IOException {
     try (Links _ = options.links();
-        MachineConditions _ = machine) {
+        NodeConditionInjector _ = machine) {
       removal.close();
     }
   }

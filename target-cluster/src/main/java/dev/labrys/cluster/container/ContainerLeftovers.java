@@ -1,9 +1,9 @@
 package dev.labrys.cluster.container;
 
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.RunsToClean;
+import dev.labrys.cluster.host.TryAll;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +43,6 @@ public final class ContainerLeftovers implements Leftovers {
     Await.sleep(SETTLING_TIME);
     List<String> runs =
         list(scope).stream().map(found -> found.owner().shortId()).distinct().toList();
-    BestEffort.forEach(runs, run -> resources.remove(run, removed));
+    TryAll.forEach(runs, run -> resources.remove(run, removed));
   }
 }

@@ -42,7 +42,7 @@ public final class Engine {
   public static Engine find() throws ContainersUnavailable {
     Map<String, String> environment = System.getenv();
     URI host = probe();
-    ImplicitDownloads.requireNone(host, environment);
+    TestcontainersPullBlocker.requireNone(host, environment);
     DockerClient client;
     try {
       client = call("connect", DockerClientFactory.instance()::client);
@@ -89,7 +89,7 @@ public final class Engine {
 
   private static String clientHost(URI host, Map<String, String> environment) {
     if (isUnixSocket(host)) {
-      String override = environment.getOrDefault(ImplicitDownloads.HOST_OVERRIDE, "");
+      String override = environment.getOrDefault(TestcontainersPullBlocker.HOST_OVERRIDE, "");
       return override.isBlank() ? LOOPBACK : override;
     }
     return host.getHost().equals("localhost") ? LOOPBACK : host.getHost();

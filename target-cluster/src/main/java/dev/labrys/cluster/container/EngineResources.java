@@ -9,8 +9,8 @@ import com.github.dockerjava.api.command.SyncDockerCmd;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.ShutdownCleanup;
+import dev.labrys.cluster.host.TryAll;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -120,7 +120,7 @@ final class EngineResources {
   }
 
   private void removeOnShutdown(String run) throws IOException {
-    if (Boolean.parseBoolean(System.getenv(ImplicitDownloads.RYUK_DISABLED))) {
+    if (Boolean.parseBoolean(System.getenv(TestcontainersPullBlocker.RYUK_DISABLED))) {
       // Without Ryuk, Testcontainers removes containers in its own shutdown hook, which fails if
       // they are removed concurrently.
       String label = ResourceLabels.LABEL + "=" + run;
@@ -154,7 +154,7 @@ final class EngineResources {
           seenNames.clear();
           seenNames.addAll(names);
           try {
-            BestEffort.forEach(List.of(Kind.values()), kind -> removeAll(remaining, kind));
+            TryAll.forEach(List.of(Kind.values()), kind -> removeAll(remaining, kind));
           } catch (IOException e) {
             failures.add(e);
           }
@@ -169,6 +169,6 @@ final class EngineResources {
 
   private static void removeAll(List<Resource> resources, Kind kind) throws IOException {
     List<Resource> ofKind = resources.stream().filter(each -> each.kind() == kind).toList();
-    BestEffort.forEachInParallel(ofKind, Resource::remove);
+    TryAll.forEachInParallel(ofKind, Resource::remove);
   }
 }

@@ -1,7 +1,7 @@
 package dev.labrys.cluster.container;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.TryAll;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
@@ -18,7 +18,7 @@ final class ParallelStart {
 
   /// Waits until all nodes are ready. The first failure interrupts the other starts, which may be
   /// waiting for the failed node.
-  static void run(List<NodeId> nodes, BestEffort.Operation<NodeId> start) throws IOException {
+  static void run(List<NodeId> nodes, TryAll.Operation<NodeId> start) throws IOException {
     try (ExecutorService threads =
         Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().daemon().name("start-", 1).factory())) {

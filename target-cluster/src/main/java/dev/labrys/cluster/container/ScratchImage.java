@@ -1,9 +1,9 @@
 package dev.labrys.cluster.container;
 
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FileTrees;
 import dev.labrys.cluster.host.TemporaryFolders;
+import dev.labrys.cluster.host.TryAll;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +42,7 @@ final class ScratchImage {
       String name,
       String resource,
       Fingerprint programs,
-      BestEffort.Operation<Path> contents)
+      TryAll.Operation<Path> contents)
       throws IOException {
     String dockerfile = ImageBuild.resource(resource);
     String fingerprint = programs.add(dockerfile).add(NSSWITCH_CONF).text();

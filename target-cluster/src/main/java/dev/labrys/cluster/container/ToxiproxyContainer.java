@@ -3,10 +3,10 @@ package dev.labrys.cluster.container;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.ImageRecipe;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.HttpProbe;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.host.UserCache;
 import java.io.Closeable;
 import java.io.IOException;
@@ -74,7 +74,7 @@ public final class ToxiproxyContainer implements Closeable {
       server.awaitReady(container);
       return server;
     } catch (IOException | RuntimeException e) {
-      BestEffort.closeAfter(e, removal);
+      TryAll.closeAfter(e, removal);
       throw e;
     }
   }

@@ -13,11 +13,11 @@ import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.existing.ClusterFile.Consent;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.HostLease;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.MachineCluster;
-import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeConditionInjector;
 import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.history.record.FaultEffect;
@@ -143,7 +143,7 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
   public void release() throws IOException {
     try (Closeable _ = connection::release;
         Closeable _ = options.links()::close) {
-      BestEffort.forEach(nodes(), machine::release);
+      TryAll.forEach(nodes(), machine::release);
     }
   }
 
@@ -182,7 +182,7 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
       node.onStarted();
     }
     if (action == NodeAction.START && !failingDisks.contains(id)) {
-      BestEffort.forEach(Stream.ofNullable(expectedCrashes.remove(id)).toList(), Closeable::close);
+      TryAll.forEach(Stream.ofNullable(expectedCrashes.remove(id)).toList(), Closeable::close);
     }
   }
 
@@ -262,7 +262,7 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
         || command.declared().effects().contains(FaultEffect.FAILS_WRITES)) {
       safeguards.add(node.expectCrash());
     }
-    return () -> BestEffort.forEach(safeguards, Closeable::close);
+    return () -> TryAll.forEach(safeguards, Closeable::close);
   }
 
   @Override
@@ -295,7 +295,7 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
   @Override
   public void close() throws IOException {
     try (connection;
-        MachineConditions _ = machine) {
+        NodeConditionInjector _ = machine) {
       release();
     }
   }

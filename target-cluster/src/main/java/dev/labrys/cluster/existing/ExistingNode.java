@@ -5,7 +5,7 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.machine.MachineNode;
-import dev.labrys.cluster.machine.NodeHome;
+import dev.labrys.cluster.machine.NodeHostLocation;
 import dev.labrys.history.record.UnexpectedExit;
 import java.io.Closeable;
 import java.io.IOException;
@@ -23,7 +23,7 @@ public interface ExistingNode extends MachineNode {
   Address client();
 
   /// Returns where the files of the node are.
-  NodeHome home();
+  NodeHostLocation home();
 
   /// Returns the lease of the host on which [commands][#execute] run; empty if that can't hold one.
   Optional<HostLease> commandLease();

@@ -7,14 +7,14 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ShellWords;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.machine.KernelLinks;
 import dev.labrys.cluster.machine.MachineNode;
-import dev.labrys.cluster.machine.NodeHome;
+import dev.labrys.cluster.machine.NodeHostLocation;
 import dev.labrys.cluster.machine.ProcessCommands;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.history.record.NodeState;
@@ -239,10 +239,10 @@ final class ShellNode implements ExistingNode {
   }
 
   @Override
-  public NodeHome home() {
+  public NodeHostLocation home() {
     HostLease lease = remote.orElse(local);
     // The command fails if the node is down already.
-    return new NodeHome(
+    return new NodeHostLocation(
         lease,
         lease.folder(),
         onOwnHost(NodeCommand.KILL)
@@ -474,11 +474,11 @@ final class ShellNode implements ExistingNode {
   }
 
   private void heal(String undo) throws IOException {
-    BestEffort.forEach(leases(), lease -> lease.heal(change(undo), Runbook.DEFAULT_TIMEOUT));
+    TryAll.forEach(leases(), lease -> lease.heal(change(undo), Runbook.DEFAULT_TIMEOUT));
   }
 
   private void disarm(String undo) throws IOException {
-    BestEffort.forEach(leases(), lease -> lease.disarm(change(undo)));
+    TryAll.forEach(leases(), lease -> lease.disarm(change(undo)));
   }
 
   @Override

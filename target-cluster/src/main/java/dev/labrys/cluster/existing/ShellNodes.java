@@ -5,11 +5,11 @@ import dev.labrys.cluster.Links;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.existing.ClusterFile.Consent;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.LocalHost;
 import dev.labrys.cluster.host.RemoteShell;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.machine.KernelLinks;
 import dev.labrys.cluster.watch.NodeLog;
 import java.io.Closeable;
@@ -59,7 +59,7 @@ public final class ShellNodes implements ExistingNodes {
       throws IOException {
     ShellNodes connected = new ShellNodes(file, proxies);
     try {
-      BestEffort.forEachInParallel(
+      TryAll.forEachInParallel(
           file.nodes(),
           node -> {
             ShellNode added =
@@ -74,7 +74,7 @@ public final class ShellNodes implements ExistingNodes {
           });
       return connected;
     } catch (IOException e) {
-      BestEffort.closeAfter(e, connected);
+      TryAll.closeAfter(e, connected);
       throw e;
     }
   }
@@ -125,9 +125,9 @@ public final class ShellNodes implements ExistingNodes {
   @Override
   public void acquire() throws IOException {
     if (file.allows(Consent.FAULTS)) {
-      BestEffort.forEachInParallel(leases(), HostLease::acquireExclusively);
+      TryAll.forEachInParallel(leases(), HostLease::acquireExclusively);
     }
-    BestEffort.forEachInParallel(nodes.values(), ShellNode::skipEarlierLog);
+    TryAll.forEachInParallel(nodes.values(), ShellNode::skipEarlierLog);
     for (ShellNode node : nodes.values()) {
       var _ = watchers.scheduleWithFixedDelay(node::watch, 0, 100, TimeUnit.MILLISECONDS);
     }
@@ -151,12 +151,12 @@ public final class ShellNodes implements ExistingNodes {
   @Override
   public void release() throws IOException {
     watchers.shutdownNow();
-    BestEffort.forEachInParallel(leases(), HostLease::close);
+    TryAll.forEachInParallel(leases(), HostLease::close);
   }
 
   @Override
   public void close() throws IOException {
-    try (Closeable _ = () -> BestEffort.forEach(leases(), lease -> lease.host().close())) {
+    try (Closeable _ = () -> TryAll.forEach(leases(), lease -> lease.host().close())) {
       release();
     }
   }

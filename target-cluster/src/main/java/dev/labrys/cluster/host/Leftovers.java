@@ -40,7 +40,7 @@ public interface Leftovers {
   /// @param removed receives each name as soon as that resource is removed
   /// @throws IOException if a resource could not be removed; all others are still removed
   default void remove(RunsToClean scope, Consumer<String> removed) throws IOException {
-    BestEffort.forEach(
+    TryAll.forEach(
         list(scope),
         leftover -> {
           leftover.removal().perform();

@@ -43,7 +43,7 @@ final class KeyValueMapping {
 
   static String key(Action action, String prefix) {
     return UNSAFE
-        .matcher(prefix + Translator.name(action.model(), action.key()))
+        .matcher(prefix + StoreValueTranslator.name(action.model(), action.key()))
         .replaceAll(unsafe -> "%%%x;".formatted(unsafe.group().codePointAt(0)));
   }
 

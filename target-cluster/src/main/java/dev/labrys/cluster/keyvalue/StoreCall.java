@@ -21,7 +21,7 @@ public record StoreCall(StoreOperation step, Function<StepResult, Optional<Value
   /// @throws UnsupportedOperationException if the store does not support the action
   /// @throws IllegalArgumentException if the arguments don't fit the model
   public static StoreCall of(Action action) {
-    Translator translator = new Translator(action);
+    StoreValueTranslator translator = new StoreValueTranslator(action);
     return switch (action.model()) {
       case "register", "cas-register", "kv" -> register(action, translator);
       case "counter" -> counter(action, translator);
@@ -45,10 +45,10 @@ public record StoreCall(StoreOperation step, Function<StepResult, Optional<Value
   }
 
   private static StoreCall simple(StoreOperation step) {
-    return new StoreCall(step, Translator::toValue);
+    return new StoreCall(step, StoreValueTranslator::toValue);
   }
 
-  private static StoreCall register(Action action, Translator translator) {
+  private static StoreCall register(Action action, StoreValueTranslator translator) {
     String name = translator.name();
     return switch (action.function()) {
       case "read", "get" -> simple(new Query.Get(name));
@@ -61,7 +61,7 @@ public record StoreCall(StoreOperation step, Function<StepResult, Optional<Value
     };
   }
 
-  private static StoreCall counter(Action action, Translator translator) {
+  private static StoreCall counter(Action action, StoreValueTranslator translator) {
     String name = translator.name();
     return switch (action.function()) {
       case "increment" -> simple(new Command.Add(name, 1));
@@ -71,7 +71,7 @@ public record StoreCall(StoreOperation step, Function<StepResult, Optional<Value
     };
   }
 
-  private static StoreCall list(Action action, Translator translator) {
+  private static StoreCall list(Action action, StoreValueTranslator translator) {
     String name = translator.name();
     return switch (action.function()) {
       case "append" -> simple(new Command.AppendItem(name, translator.datum()));
@@ -83,7 +83,7 @@ public record StoreCall(StoreOperation step, Function<StepResult, Optional<Value
     };
   }
 
-  private static StoreCall queue(Action action, Translator translator) {
+  private static StoreCall queue(Action action, StoreValueTranslator translator) {
     String name = translator.name();
     return switch (action.function()) {
       case "enqueue" -> simple(new Command.Enqueue(name, translator.datum()));
@@ -92,7 +92,7 @@ public record StoreCall(StoreOperation step, Function<StepResult, Optional<Value
     };
   }
 
-  private static StoreCall set(Action action, Translator translator) {
+  private static StoreCall set(Action action, StoreValueTranslator translator) {
     String name = translator.name();
     return switch (action.function()) {
       case "add" -> simple(new Command.Insert(name, translator.datum()));
@@ -101,7 +101,7 @@ public record StoreCall(StoreOperation step, Function<StepResult, Optional<Value
     };
   }
 
-  private static StoreCall lock(Action action, Translator translator) {
+  private static StoreCall lock(Action action, StoreValueTranslator translator) {
     String name = translator.name();
     String owner = translator.text().text();
     return switch (action.function()) {
@@ -112,7 +112,7 @@ public record StoreCall(StoreOperation step, Function<StepResult, Optional<Value
   }
 
   private static Optional<Value> ifSuccessful(StepResult answer) {
-    return Translator.toValue(answer)
+    return StoreValueTranslator.toValue(answer)
         .filter(value -> !value.isNil() && !value.equals(Value.of(false)));
   }
 

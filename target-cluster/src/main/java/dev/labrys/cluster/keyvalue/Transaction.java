@@ -20,7 +20,7 @@ record Transaction(List<Value.Sequence> operations, List<StoreOperation> steps) 
 
   static Transaction of(Action action) {
     if (!action.function().equals("txn")) {
-      throw new Translator(action).unknown();
+      throw new StoreValueTranslator(action).unknown();
     }
     List<Value.Sequence> operations = new ArrayList<>();
     List<StoreOperation> steps = new ArrayList<>();
@@ -40,7 +40,7 @@ record Transaction(List<Value.Sequence> operations, List<StoreOperation> steps) 
   }
 
   private static StoreOperation step(String model, Value.Sequence operation) {
-    String name = Translator.name(model, operation.item(1));
+    String name = StoreValueTranslator.name(model, operation.item(1));
     if (operation.item(0).equals(READ)) {
       return new Query.ReadList(name);
     }
@@ -48,7 +48,7 @@ record Transaction(List<Value.Sequence> operations, List<StoreOperation> steps) 
       throw new IllegalArgumentException(
           "expected a :r or :append micro-operation, got " + operation);
     }
-    return new Command.AppendItem(name, Translator.datum(operation.item(2)));
+    return new Command.AppendItem(name, StoreValueTranslator.datum(operation.item(2)));
   }
 
   /// Returns the step for the whole transaction. A read-only transaction is a query, which need not
@@ -67,7 +67,7 @@ record Transaction(List<Value.Sequence> operations, List<StoreOperation> steps) 
     List<Value> output = new ArrayList<>();
     for (int i = 0; i < operations.size(); i++) {
       Value.Sequence operation = operations.get(i);
-      Optional<Value> result = Translator.toValue(answers.get(i));
+      Optional<Value> result = StoreValueTranslator.toValue(answers.get(i));
       if (result.isEmpty()) {
         throw new IllegalStateException("the store rejected a micro-operation: " + operation);
       }

@@ -2,9 +2,9 @@ package dev.labrys.cluster.kubernetes;
 
 import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.Script;
+import dev.labrys.cluster.host.TryAll;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -222,6 +222,6 @@ final class HelperContainers implements Closeable {
 
   @Override
   public void close() throws IOException {
-    BestEffort.forEach(leases(), HostLease::close);
+    TryAll.forEach(leases(), HostLease::close);
   }
 }

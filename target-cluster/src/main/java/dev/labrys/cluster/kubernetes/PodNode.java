@@ -9,13 +9,13 @@ import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.existing.ExistingNode;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.HostLease;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.machine.KernelLinks;
 import dev.labrys.cluster.machine.MachineNode;
-import dev.labrys.cluster.machine.NodeHome;
+import dev.labrys.cluster.machine.NodeHostLocation;
 import dev.labrys.cluster.machine.ProcessCommands;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
@@ -51,7 +51,7 @@ final class PodNode implements ExistingNode, Closeable {
   private final NodeId id;
   private final Address client;
   private final NodeLog log;
-  private final NodeHome home = new NodeHome(HostLease.local(), Path.of("/"));
+  private final NodeHostLocation home = new NodeHostLocation(HostLease.local(), Path.of("/"));
   private final Function<PodView, HelperContainers> newHelpers;
   private final BlockingQueue<UnexpectedExit> exits = new LinkedBlockingQueue<>();
   private final Instant start = Instant.now();
@@ -273,7 +273,7 @@ final class PodNode implements ExistingNode, Closeable {
   @Override
   public void resume() throws IOException {
     if (requested == NodeState.PAUSED) {
-      BestEffort.forEach(helpers.leases(), lease -> lease.heal(RESUME, Runbook.DEFAULT_TIMEOUT));
+      TryAll.forEach(helpers.leases(), lease -> lease.heal(RESUME, Runbook.DEFAULT_TIMEOUT));
       // A liveness probe may have made Kubernetes end the container meanwhile.
       requested =
           runningId().filter(haltedContainers::remove).isPresent()
@@ -353,7 +353,7 @@ final class PodNode implements ExistingNode, Closeable {
   }
 
   @Override
-  public NodeHome home() {
+  public NodeHostLocation home() {
     return home;
   }
 

@@ -10,9 +10,9 @@ import dev.labrys.cluster.existing.ClusterFile.Consent;
 import dev.labrys.cluster.existing.ExistingNode;
 import dev.labrys.cluster.existing.ExistingNodes;
 import dev.labrys.cluster.existing.PodSelection;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.Leftovers;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.machine.KernelLinks;
 import dev.labrys.cluster.watch.NodeLog;
 import java.io.IOException;
@@ -118,7 +118,7 @@ public final class Pods implements ExistingNodes {
       }
       return pods;
     } catch (IOException | RuntimeException e) {
-      BestEffort.closeAfter(e, pods);
+      TryAll.closeAfter(e, pods);
       throw e;
     }
   }
@@ -172,7 +172,7 @@ public final class Pods implements ExistingNodes {
   @Override
   public Links links() {
     try {
-      BestEffort.forEachInParallel(nodes.values(), PodNode::endpoint);
+      TryAll.forEachInParallel(nodes.values(), PodNode::endpoint);
       links = Optional.of(KernelLinks.between(this::endpoints));
       return links.get();
     } catch (IOException e) {
@@ -194,9 +194,9 @@ public final class Pods implements ExistingNodes {
 
   @Override
   public void acquire() throws IOException {
-    BestEffort.forEachInParallel(
+    TryAll.forEachInParallel(
         nodes.values(),
-        node -> BestEffort.forEach(node.helpers().leases(), HostLease::acquireExclusively));
+        node -> TryAll.forEach(node.helpers().leases(), HostLease::acquireExclusively));
     repeat(this::refresh);
     repeat(this::restoreLinks);
   }
@@ -301,14 +301,14 @@ public final class Pods implements ExistingNodes {
   @Override
   public void release() throws IOException {
     threads.shutdownNow();
-    BestEffort.forEachInParallel(nodes.values(), node -> node.helpers().close());
+    TryAll.forEachInParallel(nodes.values(), node -> node.helpers().close());
   }
 
   @Override
   public void close() throws IOException {
     threads.shutdownNow();
     try (api) {
-      BestEffort.forEachInParallel(nodes.values(), PodNode::close);
+      TryAll.forEachInParallel(nodes.values(), PodNode::close);
     }
   }
 }

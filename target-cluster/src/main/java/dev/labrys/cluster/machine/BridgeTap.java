@@ -7,7 +7,7 @@ import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import dev.labrys.cluster.Bridge;
-import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.TryAll;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -84,7 +84,7 @@ final class BridgeTap implements Closeable {
       opened.bind(bridge.name());
       return opened;
     } catch (IOException e) {
-      BestEffort.closeAfter(e, opened);
+      TryAll.closeAfter(e, opened);
       throw e;
     }
   }

@@ -9,10 +9,10 @@ import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.Host;
 import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.LocalHost;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.history.Seed;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -221,7 +221,7 @@ public final class KernelLinks implements Links {
       apply(bridge.get());
     } else {
       List<Endpoint> nodes = endpoints.get();
-      BestEffort.forEachInParallel(nodes, node -> apply(node, nodes));
+      TryAll.forEachInParallel(nodes, node -> apply(node, nodes));
     }
   }
 

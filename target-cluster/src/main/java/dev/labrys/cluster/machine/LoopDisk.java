@@ -34,16 +34,16 @@ final class LoopDisk {
 
   /// Creates the disk of a node without mounting it. It is mounted in the folder of `home`, under
   /// the name of the node.
-  LoopDisk(NodeHome home, NodeId node) {
+  LoopDisk(NodeHostLocation home, NodeId node) {
     this.lease = home.lease();
     this.image = home.folder().resolve("%s.%s.labrys-disk".formatted(node, OwnerTag.next()));
     this.folder = home.folder().resolve(node.name());
-    this.mount = new HostLease.Change(NodeHome.NODES, "mount " + image);
+    this.mount = new HostLease.Change(NodeHostLocation.NODES, "mount " + image);
   }
 
   /// Returns why a host can't have such disks; empty if a probe has succeeded there.
   static Optional<String> unavailableReason(HostLease lease) {
-    LoopDisk disk = new LoopDisk(new NodeHome(lease, lease.folder()), new NodeId("probe"));
+    LoopDisk disk = new LoopDisk(new NodeHostLocation(lease, lease.folder()), new NodeId("probe"));
     try {
       disk.run("prerequisites");
       try (Closeable _ = disk::remove) {
@@ -106,10 +106,10 @@ final class LoopDisk {
 
   /// Prepares to suspend the given process groups, and to block all further writes from reaching
   /// the disk. The disk can't be unmounted until the result is closed.
-  Tripwire preparePowerCut(List<Long> groups) throws IOException {
+  PreparedHostAction preparePowerCut(List<Long> groups) throws IOException {
     Process helper = lease.host().start(command("cut_power", groups.toArray()));
     awaitLine(helper, "armed");
-    return new Tripwire() {
+    return new PreparedHostAction() {
       private volatile boolean hasFired;
 
       @Override
@@ -146,7 +146,7 @@ final class LoopDisk {
 
   /// Blocks all further writes from reaching the disk.
   synchronized void cutPower() throws IOException {
-    try (Tripwire cut = preparePowerCut(List.of())) {
+    try (PreparedHostAction cut = preparePowerCut(List.of())) {
       cut.fire();
     }
   }

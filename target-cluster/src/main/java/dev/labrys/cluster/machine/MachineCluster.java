@@ -18,7 +18,7 @@ import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.host.Host;
 import dev.labrys.cluster.host.HostLease;
-import dev.labrys.cluster.membership.Rejoins;
+import dev.labrys.cluster.membership.MemberRejoins;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.cluster.watch.StartupExitException;
@@ -54,7 +54,7 @@ import java.util.regex.Pattern;
 ///
 /// @param <N> the kind of node
 public abstract class MachineCluster<N extends MachineNode>
-    implements Rejoins.Members,
+    implements MemberRejoins.Members,
         Cluster.Addressable,
         Cluster.Supervised,
         Cluster.Storage,
@@ -72,10 +72,10 @@ public abstract class MachineCluster<N extends MachineNode>
 
   protected final ClusterOptions options;
   protected final Program program;
-  protected final MachineConditions machine;
+  protected final NodeConditionInjector machine;
   private final NodeTable<N> table = new NodeTable<>();
-  private final Rejoins rejoins;
-  private final Function<NodeId, NodeHome> homes;
+  private final MemberRejoins rejoins;
+  private final Function<NodeId, NodeHostLocation> homes;
 
   /// The release that each node runs from its next start, if it has been changed.
   private final Map<NodeId, Release> selected = new ConcurrentHashMap<>();
@@ -93,21 +93,21 @@ public abstract class MachineCluster<N extends MachineNode>
     this(options, program, localHomes(options));
   }
 
-  protected static Function<NodeId, NodeHome> localHomes(ClusterOptions options) {
-    NodeHome home = new NodeHome(HostLease.local(), options.folder());
+  protected static Function<NodeId, NodeHostLocation> localHomes(ClusterOptions options) {
+    NodeHostLocation home = new NodeHostLocation(HostLease.local(), options.folder());
     return _ -> home;
   }
 
   protected MachineCluster(
-      ClusterOptions options, Program program, Function<NodeId, NodeHome> homes) {
+      ClusterOptions options, Program program, Function<NodeId, NodeHostLocation> homes) {
     this.homes = homes;
     this.options = options;
     this.program = program;
-    this.rejoins = new Rejoins(program);
-    this.machine = new MachineConditions(program, table, options, homes);
+    this.rejoins = new MemberRejoins(program);
+    this.machine = new NodeConditionInjector(program, table, options, homes);
   }
 
-  protected final NodeHome home(NodeId node) {
+  protected final NodeHostLocation home(NodeId node) {
     return homes.apply(node);
   }
 
@@ -342,7 +342,7 @@ public abstract class MachineCluster<N extends MachineNode>
 
   @Override
   public boolean completesRemovals() {
-    return Rejoins.areNeeded(program);
+    return MemberRejoins.areNeeded(program);
   }
 
   @Override

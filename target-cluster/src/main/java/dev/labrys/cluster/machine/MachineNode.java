@@ -28,7 +28,7 @@ public interface MachineNode {
   /// Returns the data folder as seen by the node.
   Path data();
 
-  /// Returns the data folder as seen from the node's [home][NodeHome], if it is accessible.
+  /// Returns the data folder as seen from the node's [home][NodeHostLocation], if it is accessible.
   default Optional<Path> hostData() throws IOException {
     return Optional.of(data());
   }
@@ -47,8 +47,8 @@ public interface MachineNode {
   /// Returns how the node has exited, if it has, whether or not that was expected.
   Optional<UnexpectedExit> exit();
 
-  /// Returns the ID of the node's first process as seen from its [home][NodeHome]; empty if it has
-  /// none, or that is unknown.
+  /// Returns the ID of the node's first process as seen from its [home][NodeHostLocation]; empty if
+  /// it has none, or that is unknown.
   OptionalLong hostPid() throws IOException;
 
   /// Returns the ID of the server's process as [commands][#execute] see it; empty if it is down.
@@ -97,7 +97,7 @@ public interface MachineNode {
 
   /// A running node, as a tracer sees it.
   ///
-  /// @param pid its first process, as seen from its [home][NodeHome]
+  /// @param pid its first process, as seen from its [home][NodeHostLocation]
   /// @param data the folder that a read-only disk protects, as the node sees it
   record Tracee(long pid, Path data) {}
 }

@@ -1,7 +1,7 @@
 package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.TryAll;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Map;
@@ -12,11 +12,11 @@ import java.util.function.Function;
 /// The [LoopDisk]s of a cluster's nodes, which hold their data.
 final class NodeDisks implements Closeable {
 
-  private final Function<NodeId, NodeHome> homes;
+  private final Function<NodeId, NodeHostLocation> homes;
   private final Map<NodeId, LoopDisk> disks = new ConcurrentHashMap<>();
   private final Set<NodeId> full = ConcurrentHashMap.newKeySet();
 
-  NodeDisks(Function<NodeId, NodeHome> homes) {
+  NodeDisks(Function<NodeId, NodeHostLocation> homes) {
     this.homes = homes;
   }
 
@@ -58,6 +58,6 @@ final class NodeDisks implements Closeable {
   /// Unmounts all disks, after the nodes have exited.
   @Override
   public void close() throws IOException {
-    BestEffort.forEachInParallel(disks.values(), LoopDisk::remove);
+    TryAll.forEachInParallel(disks.values(), LoopDisk::remove);
   }
 }

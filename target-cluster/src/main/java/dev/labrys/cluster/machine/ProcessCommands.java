@@ -88,8 +88,8 @@ public final class ProcessCommands {
   }
 
   /// Measures the resources of a node. It omits what the user may not read.
-  static Entry.ResourcesUsed measure(NodeId node, NodeHome home, long pid, Optional<Path> data)
-      throws IOException {
+  static Entry.ResourcesUsed measure(
+      NodeId node, NodeHostLocation home, long pid, Optional<Path> data) throws IOException {
     SortedMap<Resource, Long> amounts = new TreeMap<>();
     for (MatchResult line :
         AMOUNT

@@ -30,7 +30,7 @@ public interface RunningNodes {
     return port -> address(node, port);
   }
 
-  /// Returns the path of a node's persistent data, on its [host][NodeHome].
+  /// Returns the path of a node's persistent data, on its [host][NodeHostLocation].
   Path data(NodeId node) throws IOException;
 
   /// Returns whether the [#data] of a node is accessible.

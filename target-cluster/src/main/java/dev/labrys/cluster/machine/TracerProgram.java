@@ -51,7 +51,7 @@ public final class TracerProgram {
   /// on the host.
   ///
   /// @throws IOException if there is none
-  static TracerProgram probe(NodeHome home) throws IOException {
+  static TracerProgram probe(NodeHostLocation home) throws IOException {
     Path file = file();
     HostLease lease = home.lease();
     List<String> probe = ProcessCommands.probeTracer(lease.folder().resolveSibling(""));

@@ -10,9 +10,9 @@ import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessGuard;
 import dev.labrys.cluster.host.ShellHost;
 import dev.labrys.cluster.machine.MachineNode;
-import dev.labrys.cluster.machine.NodeHome;
+import dev.labrys.cluster.machine.NodeHostLocation;
+import dev.labrys.cluster.machine.PreparedHostAction;
 import dev.labrys.cluster.machine.ProcessCommands;
-import dev.labrys.cluster.machine.Tripwire;
 import dev.labrys.cluster.watch.ExitWatch;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.history.record.NodeState;
@@ -42,7 +42,7 @@ final class NodeProcess implements MachineNode {
 
   private final NodeId node;
   private final ShellHost host;
-  private final NodeHome home;
+  private final NodeHostLocation home;
   private final NodeLog log;
   private final OwnerTag owner;
   private final UnaryOperator<List<String>> inNamespace;
@@ -58,7 +58,7 @@ final class NodeProcess implements MachineNode {
   /// @param inNamespace prepares a command for the node's host and namespaces
   NodeProcess(
       NodeId node,
-      NodeHome home,
+      NodeHostLocation home,
       NodeLog log,
       OwnerTag owner,
       UnaryOperator<List<String>> inNamespace) {
@@ -233,7 +233,7 @@ final class NodeProcess implements MachineNode {
   }
 
   /// Returns a tripwire that suspends the node, which must be running.
-  Tripwire prepareSuspension() {
+  PreparedHostAction prepareSuspension() {
     return Objects.requireNonNull(session)::suspend;
   }
 

@@ -4,7 +4,7 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Links;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeConditionInjector;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -17,13 +17,13 @@ public final class ProcessCapabilities {
 
   /// Probes the capabilities for nodes that run `program`.
   public static Capabilities probe(Program program) throws IOException {
-    return basic().with(MachineConditions.probe(program));
+    return basic().with(NodeConditionInjector.probe(program));
   }
 
   /// Probes the capabilities for nodes that run `program` on other hosts.
   public static Capabilities probe(Program program, List<RemoteHost> hosts) {
     return basic()
-        .with(MachineConditions.probe(program, hosts.stream().map(RemoteHost::lease).toList()));
+        .with(NodeConditionInjector.probe(program, hosts.stream().map(RemoteHost::lease).toList()));
   }
 
   /// Returns `nodes` plus the capabilities that depend on the links.

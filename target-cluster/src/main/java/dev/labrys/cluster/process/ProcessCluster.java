@@ -11,13 +11,13 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Timeline;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.OwnerTag;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.MachineCluster;
-import dev.labrys.cluster.machine.NodeHome;
+import dev.labrys.cluster.machine.NodeHostLocation;
 import dev.labrys.cluster.machine.ProcessCommands;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 public final class ProcessCluster extends MachineCluster<NodeProcess> implements Cluster.Remote {
 
   private static final HostLease.Change PROCESSES =
-      new HostLease.Change(NodeHome.NODES, "processes");
+      new HostLease.Change(NodeHostLocation.NODES, "processes");
 
   private final OwnerTag owner = OwnerTag.next();
   private final Capabilities capabilities;
@@ -66,7 +66,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
             ? localHomes(options)
             : node -> {
               HostLease lease = Objects.requireNonNull(placements.get(node)).host().lease();
-              return new NodeHome(lease, lease.folder());
+              return new NodeHostLocation(lease, lease.folder());
             });
     this.placements = Map.copyOf(placements);
 
@@ -110,7 +110,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
       startNodes();
       return this;
     } catch (IOException | RuntimeException e) {
-      BestEffort.closeAfter(e, this::close);
+      TryAll.closeAfter(e, this::close);
       throw e;
     }
   }
@@ -267,7 +267,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
     }
     // Nodes may share a daemon, such as a port mapper, so daemons live until now.
     parts.add(() ->
-        BestEffort.forEach(
+        TryAll.forEach(
             nodes(), node -> home(node).lease().heal(PROCESSES, Runbook.DEFAULT_TIMEOUT)));
     if (placements.isEmpty()) {
       parts.add(() -> ProcessLeftovers.kill(owner));
@@ -275,7 +275,7 @@ public final class ProcessCluster extends MachineCluster<NodeProcess> implements
     parts.add(machine);
     parts.add(options.links()::close);
     namespaces.ifPresent(created -> parts.add(created::close));
-    BestEffort.forEach(parts, Closeable::close);
+    TryAll.forEach(parts, Closeable::close);
     namespaces = Optional.empty();
   }
 }

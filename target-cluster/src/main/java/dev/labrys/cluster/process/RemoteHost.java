@@ -2,7 +2,6 @@ package dev.labrys.cluster.process;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.Host;
@@ -10,6 +9,7 @@ import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.Leftovers;
 import dev.labrys.cluster.host.RemoteShell;
 import dev.labrys.cluster.host.Script;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.machine.KernelLinks;
 import java.io.Closeable;
 import java.io.IOException;
@@ -76,16 +76,16 @@ public record RemoteHost(HostLease lease, String address, String runner) impleme
   public static List<RemoteHost> connect(List<Name> names, boolean isExclusive) throws IOException {
     Map<Name, RemoteHost> hosts = new ConcurrentHashMap<>();
     try {
-      BestEffort.forEachInParallel(names, name -> hosts.put(name, connect(name, isExclusive)));
+      TryAll.forEachInParallel(names, name -> hosts.put(name, connect(name, isExclusive)));
       return names.stream().map(name -> Objects.requireNonNull(hosts.get(name))).toList();
     } catch (IOException e) {
-      BestEffort.closeAfter(e, () -> closeAll(hosts.values()));
+      TryAll.closeAfter(e, () -> closeAll(hosts.values()));
       throw e;
     }
   }
 
   public static void closeAll(Collection<RemoteHost> hosts) throws IOException {
-    BestEffort.forEachInParallel(hosts, RemoteHost::close);
+    TryAll.forEachInParallel(hosts, RemoteHost::close);
   }
 
   private static RemoteHost connect(Name name, boolean isExclusive) throws IOException {
@@ -110,7 +110,7 @@ public record RemoteHost(HostLease lease, String address, String runner) impleme
       }
       return host;
     } catch (IOException e) {
-      BestEffort.closeAfter(e, opened);
+      TryAll.closeAfter(e, opened);
       throw new IOException(
           "can't use the host %s: %s".formatted(name.destination(), ExternalCommand.cause(e)), e);
     }

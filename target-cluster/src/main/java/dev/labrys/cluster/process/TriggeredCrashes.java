@@ -5,8 +5,8 @@ import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
-import dev.labrys.cluster.machine.MachineConditions;
-import dev.labrys.cluster.machine.Tripwire;
+import dev.labrys.cluster.machine.NodeConditionInjector;
+import dev.labrys.cluster.machine.PreparedHostAction;
 import dev.labrys.history.record.NodeState;
 import java.io.Closeable;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class TriggeredCrashes {
   private static final long MILLION = 1_000_000;
 
   private final ProcessCluster cluster;
-  private final MachineConditions machine;
+  private final NodeConditionInjector machine;
   private final Map<NodeId, Slot> slots = new ConcurrentHashMap<>();
   private volatile Consumer<NodeId> listener = _ -> {};
 
@@ -44,12 +44,12 @@ final class TriggeredCrashes {
     private boolean hasFired;
 
     /// Present while the trigger can fire: it has not fired yet, and the node is running.
-    private Optional<Tripwire> tripwire = Optional.empty();
+    private Optional<PreparedHostAction> tripwire = Optional.empty();
 
     private @Nullable IOException failure;
   }
 
-  TriggeredCrashes(ProcessCluster cluster, MachineConditions machine) {
+  TriggeredCrashes(ProcessCluster cluster, NodeConditionInjector machine) {
     this.cluster = cluster;
     this.machine = machine;
   }
@@ -97,7 +97,7 @@ final class TriggeredCrashes {
   }
 
   private static void disarm(Slot slot) throws IOException {
-    Optional<Tripwire> armed = slot.tripwire;
+    Optional<PreparedHostAction> armed = slot.tripwire;
     slot.tripwire = Optional.empty();
     if (armed.isPresent()) {
       armed.get().close();

@@ -52,7 +52,7 @@ final class LoopDiskTest {
 
   @BeforeEach
   void create() throws IOException {
-    disk = new LoopDisk(new NodeHome(lease, folder), N1);
+    disk = new LoopDisk(new NodeHostLocation(lease, folder), N1);
     disk.create();
   }
 
@@ -71,7 +71,7 @@ final class LoopDiskTest {
   @Test
   void neverTouchesUnderlyingFileSystemAfterUnmount() throws IOException {
     Path below = disk.folder();
-    LoopDisk upper = new LoopDisk(new NodeHome(lease, below), N1);
+    LoopDisk upper = new LoopDisk(new NodeHostLocation(lease, below), N1);
     upper.create();
     ExternalCommand.run("umount", upper.folder().toString());
     long free = Files.getFileStore(below).getUsableSpace();

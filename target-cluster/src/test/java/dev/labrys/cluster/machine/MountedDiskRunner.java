@@ -13,7 +13,8 @@ final class MountedDiskRunner {
 
   public static void main(String... arguments) throws IOException {
     Path folder = Files.createDirectories(Path.of(arguments[0]));
-    LoopDisk disk = new LoopDisk(new NodeHome(HostLease.local(), folder), NodeId.numbered(1));
+    LoopDisk disk =
+        new LoopDisk(new NodeHostLocation(HostLease.local(), folder), NodeId.numbered(1));
     disk.create();
     KillableRunner.awaitKill();
   }

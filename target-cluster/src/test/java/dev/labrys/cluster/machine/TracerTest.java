@@ -66,7 +66,7 @@ final class TracerTest {
     Thread.ofPlatform().daemon().start(this::collectTicks);
     tracer =
         new Tracer(
-            TracerProgram.probe(new NodeHome(lease, folder)),
+            TracerProgram.probe(new NodeHostLocation(lease, folder)),
             () -> new MachineNode.Tracee(ticker.pid(), folder));
     awaitOffset(Duration.ZERO);
   }

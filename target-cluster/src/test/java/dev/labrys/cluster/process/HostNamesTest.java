@@ -13,7 +13,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.NodeSetup;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeConditionInjector;
 import dev.labrys.cluster.machine.NodeProvision;
 import dev.labrys.history.record.NodeState;
 import java.io.IOException;
@@ -68,7 +68,7 @@ final class HostNamesTest {
             .withLinks(new RecordingLinks())
             .providing(Set.of(NodeProvision.OWN_DISKS));
     Optional<String> unsupportedReason =
-        MachineConditions.probe().unsupportedReason(Capability.LOSE_UNSYNCED_WRITES);
+        NodeConditionInjector.probe().unsupportedReason(Capability.LOSE_UNSYNCED_WRITES);
     Assumptions.assumeTrue(unsupportedReason.isEmpty(), () -> unsupportedReason.orElse(""));
 
     try (ProcessCluster cluster = ProcessCluster.start(options, new NamedPingProgram())) {

@@ -10,7 +10,7 @@ import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.LocalHost;
 import dev.labrys.cluster.host.OwnerTag;
 import dev.labrys.cluster.host.ProcessStat;
-import dev.labrys.cluster.machine.NodeHome;
+import dev.labrys.cluster.machine.NodeHostLocation;
 import dev.labrys.cluster.machine.ProcessCommands;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.cluster.watch.Readiness;
@@ -162,7 +162,7 @@ final class ProcessGroupTest {
     NodeProcess process =
         new NodeProcess(
             N1,
-            new NodeHome(HostLease.local(), folder),
+            new NodeHostLocation(HostLease.local(), folder),
             new NodeLog(folder.resolve("log"), List.of()),
             OwnerTag.next(),
             command -> command);

@@ -7,8 +7,8 @@ import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.model.Models;
 import dev.labrys.cluster.Action;
-import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
@@ -29,10 +29,11 @@ final class KeyValueClientTest {
 
   /// Returns the workloads except the mixed one, which is composed of the others.
   private static Stream<String> workloads() {
-    return Workloads.BUILT_IN.runningOn(Operations.KEY_VALUE).names().stream()
+    return Workloads.BUILT_IN.runningOn(SupportedOperations.KEY_VALUE).names().stream()
         .map(Workloads.BUILT_IN::named)
         .filter(workload ->
-            !workload.hasSeveralModels() && workload.emulations(Operations.KEY_VALUE).isEmpty())
+            !workload.hasSeveralModels()
+                && workload.emulations(SupportedOperations.KEY_VALUE).isEmpty())
         .map(WorkloadPlan::name);
   }
 

@@ -3,7 +3,7 @@ package dev.labrys.workload.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.run.RunScript;
-import dev.labrys.checker.run.consistency.LostWrites;
+import dev.labrys.checker.run.consistency.LostWriteFinder;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.AuditStep;
@@ -31,7 +31,7 @@ final class StreamLossTest {
     run.audited(AuditStep.LEADER, "n2", 0, 1, 0);
 
     Map<String, Set<Operation>> lost =
-        LostWrites.of(run.recorder().toRecord(), run.check().checkResults());
+        LostWriteFinder.of(run.recorder().toRecord(), run.check().checkResults());
 
     assertThat(lost).containsOnlyKeys("", "n2");
     assertThat(lost.get("")).extracting(Operation::input).containsExactly(Value.of(1));

@@ -3,7 +3,7 @@ package dev.labrys.workload.revision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.run.consistency.LostWrites;
+import dev.labrys.checker.run.consistency.LostWriteFinder;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import java.util.List;
@@ -157,7 +157,7 @@ final class RevisionCheckTest {
   void countsEveryLostWrite() {
     store.update("a=2", 3, "a=1@2").update("b=3", 4, "").finalRead(2, "a=1@2");
 
-    assertThat(LostWrites.of(store.run.recorder().toRecord(), List.of(store.result())))
+    assertThat(LostWriteFinder.of(store.run.recorder().toRecord(), List.of(store.result())))
         .hasEntrySatisfying("", lost -> assertThat(lost).hasSize(2));
   }
 }

@@ -10,19 +10,19 @@ import dev.labrys.checker.result.FailureBarrier;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.coverage.CoverageCheck;
-import dev.labrys.checker.run.coverage.Failovers;
+import dev.labrys.checker.run.coverage.FailoverCoverage;
 import dev.labrys.checker.run.coverage.VersionCoverage;
 import dev.labrys.checker.run.crash.CrashCheck;
-import dev.labrys.checker.run.excuse.Continuation;
-import dev.labrys.checker.run.liveness.Liveness;
-import dev.labrys.checker.run.liveness.Trend;
+import dev.labrys.checker.run.excuse.ContinuationPastViolation;
+import dev.labrys.checker.run.liveness.DegradationTrend;
+import dev.labrys.checker.run.liveness.LivenessCheck;
 import dev.labrys.checker.run.raft.Invariant;
+import dev.labrys.checker.run.raft.PolledStatusCheck;
 import dev.labrys.checker.run.raft.RaftCheck;
-import dev.labrys.checker.run.raft.StatusCheck;
 import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.checker.run.review.Check;
-import dev.labrys.checker.run.review.Examination;
-import dev.labrys.checker.run.review.Linearizable;
+import dev.labrys.checker.run.review.LinearizableModelCheck;
+import dev.labrys.checker.run.review.WorkloadExamination;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
@@ -57,9 +57,9 @@ public record Judgment(
       List.of(
           new NamedCheck("crashes", record -> CrashCheck.check(record.events())),
           new NamedCheck(AuditCheck.CHECKER, AuditCheck::check),
-          new NamedCheck(Liveness.CHECKER, Liveness::check),
+          new NamedCheck(LivenessCheck.CHECKER, LivenessCheck::check),
           new NamedCheck("coverage", CoverageCheck::check),
-          new NamedCheck(Failovers.CHECKER, Failovers::check),
+          new NamedCheck(FailoverCoverage.CHECKER, FailoverCoverage::check),
           new NamedCheck("versions", record -> VersionCoverage.check(record.events())),
           new NamedCheck(HarnessCheck.CHECKER, record -> HarnessCheck.check(record.events())));
 
@@ -131,7 +131,8 @@ public record Judgment(
     raft.ifPresent(check -> all.add(new NamedCheck("invariants", _ -> check.checkResults())));
     if (raft.filter(RaftCheck::isOrdered).isEmpty()) {
       all.add(
-          new NamedCheck("statuses", _ -> StatusCheck.check(record.events()).stream().toList()));
+          new NamedCheck(
+              "statuses", _ -> PolledStatusCheck.check(record.events()).stream().toList()));
     }
     all.addAll(CHECKS);
     all.forEach(check -> checkResults.addAll(check.apply(record)));
@@ -144,7 +145,7 @@ public record Judgment(
             .thenComparing(
                 result -> !(hasFailed && result.checker().equals(HarnessCheck.CHECKER))));
     return new Judgment(
-        Continuation.suspend(checkResults, record.events()),
+        ContinuationPastViolation.suspend(checkResults, record.events()),
         remarks,
         raft.map(RaftCheck::checked).orElse(Set.of()),
         raft.map(RaftCheck::describeCoverage).orElse(List.of()));
@@ -169,14 +170,14 @@ public record Judgment(
       RunRecord record, Map<String, Check> checks, SearchBudget budget) {
     List<CheckResult> results = new ArrayList<>();
     for (Setup.ModelCheck spec : record.setup().checks()) {
-      Examination examination =
-          new Examination(record, spec.model(), checkOf(spec, checks), budget);
+      WorkloadExamination examination =
+          new WorkloadExamination(record, spec.model(), checkOf(spec, checks), budget);
       results.addAll(new NamedCheck(spec.model(), _ -> examine(examination)).apply(record));
     }
     return results;
   }
 
-  private static List<CheckResult> examine(Examination examination) {
+  private static List<CheckResult> examine(WorkloadExamination examination) {
     try {
       return examination.results();
     } catch (Value.TypeMismatchException | MalformedCallException e) {
@@ -192,7 +193,7 @@ public record Judgment(
         .findFirst()
         .map(Check::atLevel)
         .or(() -> Optional.ofNullable(checks.get(spec.model())))
-        .orElseGet(() -> new Linearizable(spec.checker(), Models.named(spec.model())));
+        .orElseGet(() -> new LinearizableModelCheck(spec.checker(), Models.named(spec.model())));
   }
 
   private static List<String> remarks(RunRecord record) {
@@ -221,7 +222,7 @@ public record Judgment(
                   + " tested");
       default -> {}
     }
-    Trend.of(record).forEach(trend -> remarks.add(trend.remark()));
+    DegradationTrend.of(record).forEach(trend -> remarks.add(trend.remark()));
     return remarks;
   }
 }

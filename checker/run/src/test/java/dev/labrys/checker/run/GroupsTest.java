@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
-import dev.labrys.checker.run.coverage.Failovers;
-import dev.labrys.checker.run.liveness.Liveness;
-import dev.labrys.checker.run.raft.StatusCheck;
+import dev.labrys.checker.run.coverage.FailoverCoverage;
+import dev.labrys.checker.run.liveness.LivenessCheck;
+import dev.labrys.checker.run.raft.PolledStatusCheck;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
@@ -47,7 +47,7 @@ final class GroupsTest {
     start();
     until(12);
 
-    assertThat(StatusCheck.check(run.events())).isEmpty();
+    assertThat(PolledStatusCheck.check(run.events())).isEmpty();
     assertThat(liveness().status()).isEqualTo(Status.VALID);
   }
 
@@ -57,7 +57,7 @@ final class GroupsTest {
     leaders.put("shard.2", "b3");
     until(2);
 
-    assertThat(StatusCheck.check(run.events()).flatMap(CheckResult::violation))
+    assertThat(PolledStatusCheck.check(run.events()).flatMap(CheckResult::violation))
         .hasValueSatisfying(violation -> {
           assertThat(violation.property()).isEqualTo("Election Safety");
           assertThat(violation.evidence()).startsWith("in group shard.2, ");
@@ -257,8 +257,8 @@ final class GroupsTest {
       String name, int quorum, String dependency, String problem) {
     start(new Topology.Rule(name, quorum, false, List.of(dependency)));
 
-    assertThat(run.result(Failovers.CHECKER).isAnomaly()).isTrue();
-    assertThat(run.result(Failovers.CHECKER).reason()).startsWith(problem);
+    assertThat(run.result(FailoverCoverage.CHECKER).isAnomaly()).isTrue();
+    assertThat(run.result(FailoverCoverage.CHECKER).reason()).startsWith(problem);
   }
 
   @Test
@@ -267,7 +267,7 @@ final class GroupsTest {
     elect("shard.1", "b3");
     until(2);
 
-    assertThat(Failovers.check(run.recorder().toRecord()).getFirst().reason())
+    assertThat(FailoverCoverage.check(run.recorder().toRecord()).getFirst().reason())
         .isEqualTo("in 1 of 2 shard groups (role broker); none seen in quorum (role controller)");
   }
 
@@ -356,6 +356,6 @@ final class GroupsTest {
   private CheckResult liveness() {
     run.phase(Entry.Phase.QUIET);
     run.finish();
-    return Liveness.check(run.recorder().toRecord()).getFirst();
+    return LivenessCheck.check(run.recorder().toRecord()).getFirst();
   }
 }

@@ -8,7 +8,7 @@ import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.PlannedRun;
 import dev.labrys.harness.search.campaign.Shard;
 import dev.labrys.harness.search.hunt.Hunt;
-import dev.labrys.harness.search.scenario.Swarm;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.history.Seed;
 import java.time.Duration;
 import java.util.Collections;
@@ -32,7 +32,7 @@ public record HuntBudget(
 
   private static final long MAX_SHRINKING_RUNS = 1_000;
 
-  Stream<PlannedRun> select(Swarm swarm) {
+  Stream<PlannedRun> select(ScenarioSwarm swarm) {
     Shard part = shard.orElse(Shard.WHOLE);
     return PlannedRun.drawnFrom(swarm, new Seed(seed))
         .skip(firstRun - 1)

@@ -11,23 +11,23 @@ import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.engine.spec.KnownFindings;
 import dev.labrys.harness.explain.RunText;
 import dev.labrys.harness.search.campaign.Deadline;
-import dev.labrys.harness.search.campaign.Hints;
 import dev.labrys.harness.search.campaign.PlannedRun;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
+import dev.labrys.harness.search.campaign.SuspectFunctionFinder;
 import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.hunt.Hunt;
 import dev.labrys.harness.search.scenario.Scenario;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.harness.search.scenario.Swarm;
+import dev.labrys.harness.suite.results.CampaignOrigin;
 import dev.labrys.harness.suite.results.CampaignScope;
 import dev.labrys.harness.suite.results.Nights;
-import dev.labrys.harness.suite.results.Origin;
 import dev.labrys.harness.suite.results.PublishedResults;
 import dev.labrys.harness.suite.results.Results;
 import dev.labrys.harness.suite.results.ResultsFolder;
 import dev.labrys.harness.suite.results.ResultsPublisher;
-import dev.labrys.harness.systemfile.Stub;
+import dev.labrys.harness.systemfile.SyscallStub;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.Seed;
@@ -80,7 +80,7 @@ public record HuntRequest(
   ///
   /// @throws InvalidInputException if the request is invalid
   /// @throws IOException if the system can't be built or started here
-  public Swarm prepare(Drivers drivers, ProgressMonitor monitor) throws IOException {
+  public ScenarioSwarm prepare(Drivers drivers, ProgressMonitor monitor) throws IOException {
     ClusterPlan plan = cluster.plan(SystemUnderTest::fastestDeployment);
     if (!plan.tested().reportsProbes(plan.deployment())
         && known.stream().anyMatch(entry -> entry.finding().equals(KnownFindings.REPORTED))) {
@@ -98,7 +98,7 @@ public record HuntRequest(
       return swarm(plan, drivers, monitor);
     } catch (NotSimulatedException e) {
       boolean isUnsupportedHere =
-          plan.tested().simulatesBinaries(plan.deployment()) && Stub.obstacle().isPresent();
+          plan.tested().simulatesBinaries(plan.deployment()) && SyscallStub.obstacle().isPresent();
       if (cluster.deployment().isPresent() && !isUnsupportedHere) {
         throw e;
       }
@@ -121,13 +121,13 @@ public record HuntRequest(
     return plan.with(plan.nodes(), plan.settings().with(SimulatedSystem.COVERAGE_SETTING, "true"));
   }
 
-  private Swarm swarm(ClusterPlan plan, Drivers drivers, ProgressMonitor monitor)
+  private ScenarioSwarm swarm(ClusterPlan plan, Drivers drivers, ProgressMonitor monitor)
       throws IOException {
     List<Scenario> selected = scenarios.stream().map(Scenarios::named).toList();
     CampaignScope.logSources(plan.withFirstAlternatives(), drivers, monitor);
     KnownFindings accepted = new KnownFindings(plan.label(cluster.settings()), known).current();
     OptionalInt nodes = plan.hosts().isEmpty() ? cluster.nodes() : OptionalInt.of(plan.nodes());
-    Swarm swarm = Swarm.of(plan, nodes, accepted, drivers).with(settings);
+    ScenarioSwarm swarm = ScenarioSwarm.of(plan, nodes, accepted, drivers).with(settings);
     swarm = workloads.isEmpty() ? swarm : swarm.running(workloads);
     return selected.isEmpty() ? swarm : swarm.only(selected);
   }
@@ -137,7 +137,8 @@ public record HuntRequest(
   /// @param swarm the result of [#prepare]
   /// @param stop ends the hunt early if it is interrupted
   public PublishedResults perform(
-      Swarm swarm, Drivers drivers, ProgressMonitor monitor, Deadline stop) throws IOException {
+      ScenarioSwarm swarm, Drivers drivers, ProgressMonitor monitor, Deadline stop)
+      throws IOException {
     ClusterPlan plan = swarm.cluster();
     boolean failsFast = options.contains(Option.FAIL_FAST);
     RunExecutor executor =
@@ -148,7 +149,7 @@ public record HuntRequest(
                 parallel.orElseGet(() -> RunExecutor.defaultParallel(drivers, plan)))
             // Otherwise, a frequent violation would end runs before they reach any other.
             .endingAtViolation(failsFast);
-    Origin origin = origin(plan, drivers);
+    CampaignOrigin origin = origin(plan, drivers);
     CampaignScope scope = CampaignScope.of(swarm, drivers);
     boolean shrinks = !options.contains(Option.NO_SHRINKING) && executor.isDeterministic();
     Hunt.Shrinking shrinking =
@@ -159,15 +160,17 @@ public record HuntRequest(
     ResultsFolder folder = ResultsFolder.create(out, origin);
     ResultsPublisher publisher = new ResultsPublisher(folder, origin, monitor);
     try (Closeable _ = publisher.list();
-        Hints hints = new Hints(drivers, PlannedRun.drawnFrom(swarm, new Seed(budget.seed())))) {
+        SuspectFunctionFinder hints =
+            new SuspectFunctionFinder(
+                drivers, PlannedRun.drawnFrom(swarm, new Seed(budget.seed())))) {
       monitor.log(
           "hunting for violations in %s %s for %s"
               .formatted(
                   plan.system(),
                   RunText.place(plan.deploymentText()),
                   budget.describe(plan.deployment())));
-      Optional<Hints> wanted =
-          shrinks && Hints.supports(plan) ? Optional.of(hints) : Optional.empty();
+      Optional<SuspectFunctionFinder> wanted =
+          shrinks && SuspectFunctionFinder.supports(plan) ? Optional.of(hints) : Optional.empty();
       Tally tally =
           new Hunt(executor, publisher, failsFast, shrinking, wanted)
               .perform(budget.select(swarm), deadline);
@@ -183,9 +186,9 @@ public record HuntRequest(
     }
   }
 
-  private Origin origin(ClusterPlan plan, Drivers drivers) {
-    return new Origin(
-        Origin.Kind.HUNT,
+  private CampaignOrigin origin(ClusterPlan plan, Drivers drivers) {
+    return new CampaignOrigin(
+        CampaignOrigin.Kind.HUNT,
         plan.tested().name(),
         drivers.of(plan).version().orElse(""),
         ExperimentFile.Versions.ofLabrys(),

@@ -11,14 +11,14 @@ import dev.labrys.harness.engine.Run;
 import dev.labrys.harness.engine.spec.ClusterSelection;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.explain.RunText;
-import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.StoryText;
 import dev.labrys.harness.report.SummaryText;
+import dev.labrys.harness.report.TerminalLayout;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
+import dev.labrys.harness.suite.results.IndexRowUpdater;
 import dev.labrys.harness.suite.results.PublishedResults;
-import dev.labrys.harness.suite.results.TestIndex;
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
+import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.PublicApi;
@@ -80,7 +80,7 @@ public final class RaftTest {
     Optional<String> faults = Optional.empty();
     Optional<Long> seed = Optional.empty();
     Optional<Long> runs = Optional.empty();
-    Path directory = Path.of(TestIndex.DEFAULT_DIRECTORY);
+    Path directory = Path.of(IndexRowUpdater.DEFAULT_DIRECTORY);
   }
 
   /// The changes that lead to [#choices], from which the choices of a copy are made.
@@ -129,7 +129,7 @@ public final class RaftTest {
   }
 
   private RaftTest using(Object object) {
-    String reference = JavaCode.of(object).toString();
+    String reference = UserJavaCode.of(object).toString();
     return change(all -> all.java.add(reference));
   }
 
@@ -223,7 +223,8 @@ public final class RaftTest {
       return new Result(
           reported.result().conclusion().status(),
           folder,
-          RunText.of(reported.report(), run.experiment(), folder, Layout.Style.PLAIN).toString());
+          RunText.of(reported.report(), run.experiment(), folder, TerminalLayout.Style.PLAIN)
+              .toString());
     });
   }
 
@@ -250,7 +251,7 @@ public final class RaftTest {
           published.folder().path(),
           story
               + text.terminal(
-                  published.describePage(UnaryOperator.identity()), Layout.Style.PLAIN));
+                  published.describePage(UnaryOperator.identity()), TerminalLayout.Style.PLAIN));
     });
   }
 

@@ -7,10 +7,10 @@ import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.explain.RunText;
-import dev.labrys.harness.report.Listing;
+import dev.labrys.harness.report.IndexListing;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Seconds;
-import dev.labrys.harness.suite.results.TestIndex;
+import dev.labrys.harness.suite.results.IndexRowUpdater;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,9 +32,9 @@ public record ReportedRun(RunResult result, RunReport report) {
   public static ReportedRun perform(Run run, BiConsumer<Progress.Snapshot, List<String>> onProgress)
       throws IOException {
     Path folder = run.folder().path();
-    try (TestIndex index =
-            new TestIndex(
-                folder.resolveSibling(""), folder, Listing.Kind.RUN, title(run.experiment()));
+    try (IndexRowUpdater index =
+            new IndexRowUpdater(
+                folder.resolveSibling(""), folder, IndexListing.Kind.RUN, title(run.experiment()));
         ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("progress").factory())) {

@@ -27,17 +27,17 @@ import dev.labrys.harness.cli.suite.SuiteCommand;
 import dev.labrys.harness.cli.suite.SuiteInitCommand;
 import dev.labrys.harness.cli.suite.SuiteRunCommand;
 import dev.labrys.harness.cli.suite.SuiteWhyCommand;
-import dev.labrys.harness.cli.terminal.Diagnosis;
 import dev.labrys.harness.cli.terminal.DurationArgument;
 import dev.labrys.harness.cli.terminal.EnumArgument;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
-import dev.labrys.harness.cli.terminal.Printable;
 import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.cli.terminal.TerminalEscaper;
 import dev.labrys.harness.engine.Drivers;
 import dev.labrys.harness.engine.Watchdog;
 import dev.labrys.harness.engine.spec.ExperimentFile;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.report.Layout;
+import dev.labrys.harness.report.TerminalLayout;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -355,7 +355,8 @@ public final class Labrys {
 
   private int reportUsage(ParameterException error) {
     CommandSpec command = error.getCommandLine().getCommandSpec();
-    StringBuilder message = new StringBuilder("labrys: ").append(Printable.line(reason(error)));
+    StringBuilder message =
+        new StringBuilder("labrys: ").append(TerminalEscaper.line(reason(error)));
     if (error instanceof UnmatchedArgumentException unmatched) {
       suggestions(unmatched).stream()
           .limit(3)
@@ -386,8 +387,8 @@ public final class Labrys {
         .toList();
   }
 
-  private Layout wrapped(String help) {
-    return new Layout(new Layout.Style(helpWidth(), false, false)).text(help);
+  private TerminalLayout wrapped(String help) {
+    return new TerminalLayout(new TerminalLayout.Style(helpWidth(), false, false)).text(help);
   }
 
   private int helpWidth() {
@@ -402,11 +403,11 @@ public final class Labrys {
           ? "unknown command '%s'".formatted(first)
           : "unexpected argument '%s'".formatted(first);
     }
-    return Diagnosis.messageOf(error);
+    return ErrorDiagnosis.messageOf(error);
   }
 
   private int report(Throwable error) {
-    Diagnosis diagnosis = Diagnosis.of(error);
+    ErrorDiagnosis diagnosis = ErrorDiagnosis.of(error);
     terminal.warn("labrys: " + diagnosis.message() + "\n");
     terminal.trace(diagnosis, error);
     return diagnosis.exitCode().code();

@@ -2,7 +2,7 @@ package dev.labrys.harness.cli;
 
 import dev.labrys.cluster.host.Await;
 import dev.labrys.harness.engine.SimulatedRun;
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
+import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -66,7 +66,7 @@ final class StuckTestMonitor {
   private static Optional<StackTraceElement> simulatedUserFrame(StackTraceElement[] stack) {
     return Stream.of(stack)
             .anyMatch(frame -> frame.getClassName().equals(SimulatedRun.class.getName()))
-        ? JavaCode.frameIn(stack)
+        ? UserJavaCode.frameIn(stack)
         : Optional.empty();
   }
 }

@@ -3,7 +3,7 @@ package dev.labrys.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeConditionInjector;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ final class FullDiskRestartTest {
   @CsvSource({"FATAL, ^VALID", "other, '(?i)no recovery'"})
   void restartsNodeThatLogsDeclaredCrashOnFullDisk(String declared, String expected)
       throws IOException {
-    Assumptions.assumeTrue(MachineConditions.probe().has(Capability.LOSE_UNSYNCED_WRITES));
+    Assumptions.assumeTrue(NodeConditionInjector.probe().has(Capability.LOSE_UNSYNCED_WRITES));
     assertThat(labrys("systems new mystore --language python").exitCode()).isZero();
     replace(FILE, "status: false", "crash-messages: [%s]".formatted(declared));
     replace(

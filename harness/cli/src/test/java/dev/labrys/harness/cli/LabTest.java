@@ -24,8 +24,8 @@ import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Shrinker;
 import dev.labrys.harness.search.hunt.Hunt;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.harness.search.scenario.Swarm;
 import dev.labrys.history.Seed;
 import dev.labrys.simulator.Trace;
 import java.io.IOException;
@@ -70,7 +70,7 @@ final class LabTest {
   }
 
   private static Experiment draw(ClusterPlan cluster, long seed) throws IOException {
-    return new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities())
+    return new ScenarioSwarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities())
         .draw(Scenarios.named("mixed"), seed);
   }
 
@@ -130,7 +130,8 @@ final class LabTest {
         cluster(
             source -> source.replace(" || r.Log[args.PrevLogIndex].Term != args.PrevLogTerm", ""));
     Experiment _ = draw(cluster);
-    Swarm swarm = new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities());
+    ScenarioSwarm swarm =
+        new ScenarioSwarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities());
     Finding found =
         new Hunt(
                 new RunExecutor(runs, Samples.DRIVERS, cluster, 1),

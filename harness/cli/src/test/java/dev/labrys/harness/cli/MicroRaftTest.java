@@ -14,8 +14,8 @@ import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.RegressionTest;
 import dev.labrys.harness.engine.store.RunFolder;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.harness.search.scenario.Swarm;
 import dev.labrys.history.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class MicroRaftTest {
     ClusterPlan cluster =
         new ClusterPlan(
             "microraft", Deployment.SIMULATION, 3, Settings.of("library=0.9", "reads=" + reads));
-    return new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities())
+    return new ScenarioSwarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities())
         .draw(Scenarios.named("mixed"), seed);
   }
 

@@ -3,7 +3,7 @@ package dev.labrys.harness.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeConditionInjector;
 import dev.labrys.harness.cli.terminal.Soak;
 import dev.labrys.nemesis.FaultKind;
 import java.io.IOException;
@@ -33,7 +33,8 @@ final class SoakTest {
 
   @Test
   void leavesNothingBehindAndMachineIntact() throws IOException {
-    Optional<String> message = MachineConditions.probe().unsupportedReason(Capability.FILL_DISK);
+    Optional<String> message =
+        NodeConditionInjector.probe().unsupportedReason(Capability.FILL_DISK);
     Assumptions.assumeTrue(message.isEmpty(), () -> message.orElse(""));
     Process soak = start();
     try {

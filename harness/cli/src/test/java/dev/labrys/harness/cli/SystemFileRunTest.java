@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.host.FileTrees;
-import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeConditionInjector;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -147,7 +147,7 @@ final class SystemFileRunTest {
 
   @Test
   void powerLossDoesNotHideLoggedCrashes() throws IOException {
-    Assumptions.assumeTrue(MachineConditions.probe().has(Capability.LOSE_UNSYNCED_WRITES));
+    Assumptions.assumeTrue(NodeConditionInjector.probe().has(Capability.LOSE_UNSYNCED_WRITES));
     replace(FILE, "status: false", "crash-messages: [FATAL]");
     failN3With("print('FATAL lost an entry', flush=True)");
     Files.writeString(folder.resolve("faults"), "500ms..1s power-loss:target=n1\n");

@@ -36,7 +36,7 @@ record ContainerDriver(ClusterPlan plan, Workspace workspace) implements RealDri
 
   @Override
   public Capabilities capabilities() throws IOException {
-    return OpenLinks.probe(
+    return ProvisionedLinks.probe(
         plan,
         ContainerCapabilities.probe(Engine.find(), program()),
         (nodes, links) -> links.add(nodes));
@@ -70,7 +70,7 @@ record ContainerDriver(ClusterPlan plan, Workspace workspace) implements RealDri
     ClusterOptions options =
         ClusterOptions.of(folder.nodes(), plan.nodeNames()).providing(NodeProvision.forAll(needs));
     return StartedCluster.start(
-        OpenLinks.forContainers(plan, seed, needs),
+        ProvisionedLinks.forContainers(plan, seed, needs),
         program,
         identities.stream().reduce((first, second) -> first + " and " + second),
         links ->

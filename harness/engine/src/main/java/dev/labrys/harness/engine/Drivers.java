@@ -57,8 +57,8 @@ public final class Drivers implements AutoCloseable {
   }
 
   /// Returns the driver of a plan with a cluster file.
-  public RunningDriver running(ClusterPlan plan) {
-    return new RunningDriver(plan, plan.running().orElseThrow(), workspace);
+  public ExistingClusterDriver running(ClusterPlan plan) {
+    return new ExistingClusterDriver(plan, plan.running().orElseThrow(), workspace);
   }
 
   @Override

@@ -11,8 +11,8 @@ import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Topology;
 import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultFeasibility;
 import dev.labrys.nemesis.FaultOption;
-import dev.labrys.nemesis.Feasible;
 import dev.labrys.nemesis.Link;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.RandomFaults;
@@ -55,12 +55,12 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
     Plan requested = experiment.nemesis().plan();
     Plan plan =
         requested.mapRandom(random -> {
-          Feasible feasible = feasible(random, experiment, capabilities);
+          FaultFeasibility feasible = feasible(random, experiment, capabilities);
           feasible.unsupported().forEach(kind -> omitted.add("left out: " + kind));
           return new Plan.Task.Random(
               feasible.faults(), false, Optional.of(random.length().orElse(wholeRun)));
         });
-    Feasible.requireNone(Feasible.unsupported(plan.faults(), capabilities));
+    FaultFeasibility.requireNone(FaultFeasibility.unsupported(plan.faults(), capabilities));
     boolean losesMinority =
         plan.ending().isOpen()
             ? !steps.isEmpty()
@@ -126,11 +126,11 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
         .map(fault -> fault.with(FaultOption.TARGET, Target.Role.LEADER));
   }
 
-  private static Feasible feasible(
+  private static FaultFeasibility feasible(
       Plan.Task.Random random, Experiment experiment, Capabilities capabilities) {
     ClusterPlan cluster = experiment.cluster();
-    Feasible supported = Feasible.of(random.faults(), capabilities);
-    Feasible feasible =
+    FaultFeasibility supported = FaultFeasibility.of(random.faults(), capabilities);
+    FaultFeasibility feasible =
         cluster
             .majorityProtection()
             .map(consent ->
@@ -142,8 +142,8 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
     }
     List<RandomFaults> required =
         random.faults().stream().map(kind -> kind.withPossibleDefaults(capabilities)).toList();
-    Feasible.requireNone(Feasible.of(required, capabilities).unsupported());
-    Feasible.requireNone(
+    FaultFeasibility.requireNone(FaultFeasibility.of(required, capabilities).unsupported());
+    FaultFeasibility.requireNone(
         feasible.unsupported().stream()
             .filter(kind ->
                 random.faults().stream().anyMatch(asked -> asked.name().equals(kind.name())))
@@ -178,7 +178,7 @@ record FaultPlan(Plan plan, List<String> omitted, boolean losesMinority) {
                   .faults()
                   .forEach(kind ->
                       nanos.addAndGet(
-                          (MissingFaults.MAX_INJECTIONS + 1) * kind.duration().maxNanos()));
+                          (FaultCoverageExtender.MAX_INJECTIONS + 1) * kind.duration().maxNanos()));
               return random;
             });
     // A cluster that must keep its majority gets time to recover from each fault.

@@ -1,7 +1,7 @@
 package dev.labrys.harness.engine;
 
 import dev.labrys.cluster.Capabilities;
-import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.process.ProgramCopy;
 import dev.labrys.cluster.process.RemoteHost;
 import dev.labrys.harness.engine.spec.ClusterPlan;
@@ -60,7 +60,7 @@ final class HostPool implements Closeable {
       throws IOException {
     List<RemoteHost> _ = connections(names);
     List<Connection> all = names.stream().map(this::connection).toList();
-    BestEffort.forEachInParallel(
+    TryAll.forEachInParallel(
         all,
         connection -> {
           if (!connection.copies().containsKey(files)) {

@@ -4,7 +4,7 @@ import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.machine.ClusterOptions;
 import dev.labrys.cluster.machine.KernelLinks;
 import dev.labrys.cluster.machine.NodeProvision;
@@ -39,7 +39,7 @@ record HostsDriver(ClusterPlan plan, Workspace workspace, HostPool pool) impleme
     Program program = program();
     List<RemoteHost> hosts = pool.connections(plan.hosts());
     Capabilities nodes = pool.probe(plan, () -> ProcessCapabilities.probe(program, hosts));
-    try (OpenLinks links = links(hosts, new Seed(0))) {
+    try (ProvisionedLinks links = links(hosts, new Seed(0))) {
       return ProcessCapabilities.withLinks(nodes, links.links());
     }
   }
@@ -73,14 +73,14 @@ record HostsDriver(ClusterPlan plan, Workspace workspace, HostPool pool) impleme
       ClusterOptions options =
           ClusterOptions.of(folder.nodes(), plan.nodeNames())
               .providing(NodeProvision.forAll(needs));
-      OpenLinks links = links(hosts, seed);
+      ProvisionedLinks links = links(hosts, seed);
       return StartedCluster.start(
           links.closing(disconnect),
           program,
           Optional.empty(),
           opened -> ProcessCluster.start(options.withLinks(opened), program, placements));
     } catch (IOException | RuntimeException e) {
-      BestEffort.closeAfter(e, disconnect);
+      TryAll.closeAfter(e, disconnect);
       throw e;
     }
   }
@@ -90,21 +90,21 @@ record HostsDriver(ClusterPlan plan, Workspace workspace, HostPool pool) impleme
     return byHost.get(plan.nodeNames().indexOf(node) % byHost.size());
   }
 
-  private OpenLinks links(List<RemoteHost> hosts, Seed seed) throws IOException {
+  private ProvisionedLinks links(List<RemoteHost> hosts, Seed seed) throws IOException {
     if (plan.links() instanceof LinkPlan.Kernel) {
-      return new OpenLinks(
+      return new ProvisionedLinks(
           KernelLinks.between(
               () -> plan.nodeNames().stream().map(node -> of(node, hosts).endpoint(node)).toList()),
           () -> {});
     }
-    BestEffort.forEachInParallel(hosts, RemoteHost::requireRouteToRunner);
+    TryAll.forEachInParallel(hosts, RemoteHost::requireRouteToRunner);
     Set<InetAddress> senders = new HashSet<>();
     for (RemoteHost host : hosts) {
       // A forward proxy on this machine connects from the address on which the links listen.
       senders.addAll(
           List.of(InetAddress.getByName(host.address()), InetAddress.getByName(host.runner())));
     }
-    return OpenLinks.embedded(plan.tested().framing(), seed, senders::contains);
+    return ProvisionedLinks.embedded(plan.tested().framing(), seed, senders::contains);
   }
 
   private Program program() {

@@ -30,7 +30,7 @@ final class LiveCheck implements Consumer<Event>, AutoCloseable {
   private final BlockingQueue<Event> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
   private final Progress progress;
   private final Runnable onViolation;
-  private final RecentKeys keys;
+  private final RecentKeyChecker keys;
   private final Thread thread;
   private final boolean isSynchronous;
   private final BooleanSupplier isTooExpensive;
@@ -54,7 +54,7 @@ final class LiveCheck implements Consumer<Event>, AutoCloseable {
     this.isSynchronous = isSynchronous;
     this.progress = progress;
     this.onViolation = onViolation;
-    this.keys = new RecentKeys(workload, MAX_EVENTS);
+    this.keys = new RecentKeyChecker(workload, MAX_EVENTS);
     this.thread = Thread.ofPlatform().daemon().name("live check").start(this::work);
   }
 

@@ -2,7 +2,7 @@ package dev.labrys.harness.engine;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.HostStalls;
-import dev.labrys.checker.run.liveness.Liveness;
+import dev.labrys.checker.run.liveness.LivenessCheck;
 import dev.labrys.checker.run.liveness.LivenessWatch;
 import dev.labrys.checker.run.liveness.Obligation;
 import dev.labrys.cluster.NodeId;
@@ -28,7 +28,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Gathers the evidence that [Liveness] needs: it retries the requests and transfers that are
+/// Gathers the evidence that [LivenessCheck] needs: it retries the requests and transfers that are
 /// failing in a window, and tells the run to keep the window open until they are decided.
 final class LivenessProbe {
   private static final int ROUNDS_PER_BOUND = 50;
@@ -109,7 +109,7 @@ final class LivenessProbe {
     }
     nextRoundNanos = nowNanos + roundNanos;
     watch.update(nowNanos);
-    long overdueNanos = nowNanos - Liveness.patienceNanos(boundNanos);
+    long overdueNanos = nowNanos - LivenessCheck.patienceNanos(boundNanos);
     if (watch.windowNanos() < boundNanos || !watch.isUndecided(overdueNanos)) {
       lastDecidedNanos = nowNanos;
     }
@@ -118,7 +118,7 @@ final class LivenessProbe {
     long dueNanos =
         nowNanos >= plannedEndNanos
             ? nowNanos
-            : nowNanos - boundNanos + Liveness.patienceNanos(boundNanos);
+            : nowNanos - boundNanos + LivenessCheck.patienceNanos(boundNanos);
     retry(watch.failing(dueNanos));
     lagging = watch.lagging(dueNanos);
     if (watch.isRefusingTransfers(dueNanos) && transfer.isDone()) {
@@ -131,7 +131,7 @@ final class LivenessProbe {
   Optional<Duration> pollTimeout(NodeId node) {
     return lagging.contains(node.name())
         ? Optional.of(
-            Duration.ofNanos(Math.min(MAX_POLL_NANOS, Liveness.patienceNanos(boundNanos))))
+            Duration.ofNanos(Math.min(MAX_POLL_NANOS, LivenessCheck.patienceNanos(boundNanos))))
         : Optional.empty();
   }
 

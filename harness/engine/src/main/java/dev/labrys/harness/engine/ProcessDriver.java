@@ -26,7 +26,7 @@ record ProcessDriver(ClusterPlan plan, Workspace workspace) implements RealDrive
 
   @Override
   public Capabilities capabilities() throws IOException {
-    return OpenLinks.probe(
+    return ProvisionedLinks.probe(
         plan, ProcessCapabilities.probe(program()), ProcessCapabilities::withLinks);
   }
 

@@ -1,6 +1,6 @@
 package dev.labrys.harness.engine;
 
-import dev.labrys.checker.run.liveness.Liveness;
+import dev.labrys.checker.run.liveness.LivenessCheck;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
@@ -33,7 +33,7 @@ public record ProgramConnector(
         program,
         cluster,
         experiment.load().timeout(),
-        Duration.ofNanos(Liveness.patienceNanos(experiment.nemesis().recovery().toNanos())),
+        Duration.ofNanos(LivenessCheck.patienceNanos(experiment.nemesis().recovery().toNanos())),
         timeline);
   }
 

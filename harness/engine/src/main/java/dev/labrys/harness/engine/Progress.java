@@ -1,7 +1,7 @@
 package dev.labrys.harness.engine;
 
 import dev.labrys.history.Outcome;
-import dev.labrys.nemesis.Incident;
+import dev.labrys.nemesis.FaultIncident;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -72,7 +72,7 @@ public final class Progress {
     return ok.sum() + failed.sum() + unknown.sum();
   }
 
-  void onIncident(Incident incident) {
+  void onIncident(FaultIncident incident) {
     switch (incident.phase()) {
       case BEGINS -> faults.put(incident.entry(), incident.fault().toString());
       case HEALED -> faults.remove(incident.entry());

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /// A driver whose nodes run in real time.
 public sealed interface RealDriver extends Driver
-    permits ProcessDriver, HostsDriver, ContainerDriver, ComposeDriver, RunningDriver {
+    permits ProcessDriver, HostsDriver, ContainerDriver, ComposeDriver, ExistingClusterDriver {
   int CLUSTERS_PER_CPU = 3;
   int MAX_CLUSTERS = 8;
 

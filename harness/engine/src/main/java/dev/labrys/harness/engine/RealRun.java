@@ -3,7 +3,7 @@ package dev.labrys.harness.engine;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.crash.CrashCheck;
 import dev.labrys.checker.run.crash.CrashPatterns;
-import dev.labrys.checker.run.raft.StatusCheck;
+import dev.labrys.checker.run.raft.PolledStatusCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
@@ -288,7 +288,8 @@ final class RealRun {
       stopAtViolation(recorder);
       boolean expectsEvents = expectsEvents(started, recorder);
       try (RealTimeline timeline = new RealTimeline(origin, bug::set);
-          NodeEvents _ = new NodeEvents(context, folder, recorder, expectsEvents);
+          RealNodeEventRecorder _ =
+              new RealNodeEventRecorder(context, folder, recorder, expectsEvents);
           HostMonitor _ =
               new HostMonitor(
                   started.cluster(), folder.history(), recorder, origin, context::stop)) {
@@ -349,7 +350,7 @@ final class RealRun {
   }
 
   private void stopAtViolation(RunRecorder recorder) {
-    StatusCheck statuses = new StatusCheck(recorder.events());
+    PolledStatusCheck statuses = new PolledStatusCheck(recorder.events());
     recorder.listen(entry -> {
       statuses.accept(entry);
       boolean isFailure =

@@ -54,7 +54,7 @@ import java.util.stream.IntStream;
 /// 4. The faults are healed, except the permanent ones. The clients continue through a quiet
 ///    period, in which the cluster must recover.
 /// 5. The remaining faults are healed, the clients stop, and the [Audit] reads all data back. A
-///    real run then performs the [LinkControl].
+///    real run then performs the [BypassControl].
 /// 6. The record is read back from the folder and passed to the checks, which gives the
 ///    [RunResult].
 ///
@@ -357,7 +357,7 @@ public final class Run {
       }
       // The simulator carries all messages itself.
       if (!recorder.events().setup().has(Guarantee.EXACT_RECORD) && !context.isStopped()) {
-        new LinkControl(context, cluster, timeline, recorder)
+        new BypassControl(context, cluster, timeline, recorder)
             .perform(
                 clients,
                 unrecorded ->
@@ -459,7 +459,7 @@ public final class Run {
           awaitTimedFaults(shouldStop);
         }
         await(() -> shouldStop.getAsBoolean() || !probe.holdsPlan());
-        new MissingFaults(nemesis, timeline, recorder.events(), shouldStop, this::await)
+        new FaultCoverageExtender(nemesis, timeline, recorder.events(), shouldStop, this::await)
             .inject(faults, seed);
         heal();
       }

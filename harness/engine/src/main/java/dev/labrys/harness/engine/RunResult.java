@@ -7,7 +7,7 @@ import dev.labrys.checker.result.Conclusion;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.Judgment;
 import dev.labrys.checker.run.coverage.Coverage;
-import dev.labrys.checker.run.coverage.Evidence;
+import dev.labrys.checker.run.coverage.CoverageEvidence;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.Settings;
@@ -89,14 +89,14 @@ public record RunResult(RunRecord record, Judgment check) {
     return Coverage.of(record.events());
   }
 
-  public Evidence evidence(Experiment experiment) {
+  public CoverageEvidence evidence(Experiment experiment) {
     List<String> drawn = experiment.huntContext().drawnSettings();
     Settings settings = experiment.cluster().settings().filter((key, _) -> drawn.contains(key));
-    return Evidence.of(record, settings.assignments(), check.invariants())
+    return CoverageEvidence.of(record, settings.assignments(), check.invariants())
         .plus(
             conclusion().status() == Status.INVALID
-                ? Evidence.NONE
-                : Evidence.ofAvailability(record.events()));
+                ? CoverageEvidence.NONE
+                : CoverageEvidence.ofAvailability(record.events()));
   }
 
   /// Returns how the adapter of a simulated system failed, if it did.

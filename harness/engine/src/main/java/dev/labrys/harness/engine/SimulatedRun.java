@@ -3,8 +3,8 @@ package dev.labrys.harness.engine;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.Judgment;
 import dev.labrys.checker.run.crash.CrashCheck;
-import dev.labrys.checker.run.excuse.Continuation;
-import dev.labrys.checker.run.excuse.Excuses;
+import dev.labrys.checker.run.excuse.ContinuationPastViolation;
+import dev.labrys.checker.run.excuse.FailureExcuses;
 import dev.labrys.checker.run.raft.RaftCheck;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
@@ -17,10 +17,10 @@ import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
-import dev.labrys.history.record.Milestone;
 import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.RunRecorder;
+import dev.labrys.history.record.ServerMilestone;
 import dev.labrys.history.record.Setup;
 import dev.labrys.history.record.Tolerance;
 import dev.labrys.history.record.node.AdapterException;
@@ -52,8 +52,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /// A run in the simulator. It ends at the first crash or violated invariant that no fault excuses,
-/// unless it is known and has a [Continuation]. It also ends when a new outage is proven, because
-/// its audit would take long and report that outage again.
+/// unless it is known and has a [ContinuationPastViolation]. It also ends when a new outage is
+/// proven, because its audit would take long and report that outage again.
 public final class SimulatedRun {
   private final RunContext context;
   private final Experiment experiment;
@@ -91,8 +91,8 @@ public final class SimulatedRun {
   }
 
   /// Counts the milestones in what each node prints.
-  private record LoggedMilestones(LogPatterns patterns, Map<Integer, Map<Milestone, Long>> counts)
-      implements Observer {
+  private record LoggedMilestones(
+      LogPatterns patterns, Map<Integer, Map<ServerMilestone, Long>> counts) implements Observer {
     @Override
     public void output(long nanos, int node, Output output) {
       if (output instanceof Output.Print(String line)) {
@@ -226,10 +226,10 @@ public final class SimulatedRun {
       simulation.observe(new EntryObserver(recorder));
       if (recorder.events().setup().promises(Tolerance.PARTIAL_PARTITIONS)
           && simulation.features().contains(Feature.MESSAGES)) {
-        simulation.observe(new UnaskedElections(recorder));
+        simulation.observe(new SkippedPreVoteRecorder(recorder));
       }
-      simulation.observe(new StorageObserver(recorder, simulation.features()));
-      simulation.observe(new FeatureObserver(recorder, simulation.features()));
+      simulation.observe(new SnapshotAndLossRecorder(recorder, simulation.features()));
+      simulation.observe(new DeclaredFeatureRecorder(recorder, simulation.features()));
       simulation.observe(raft);
       simulation.onCrash((node, reason) -> onCrash(recorder, node, reason));
       SimCluster cluster = new SimCluster(simulation);
@@ -293,7 +293,7 @@ public final class SimulatedRun {
     String name = NodeId.numbered(node).name();
     recorder.record(new Entry.Panicked(name, reason));
     Violation crash = CrashCheck.violation(recorder.events().all(Entry.Panicked.class).getLast());
-    if (new Excuses(recorder.events())
+    if (new FailureExcuses(recorder.events())
             .forCrash(name, crash.timeNanos(), crash.timeNanos())
             .isEmpty()
         && !continuePast(crash, recorder)) {
@@ -307,7 +307,8 @@ public final class SimulatedRun {
       return true;
     }
     boolean continues =
-        Continuation.after(violation.property()).isPresent() && isKnown(violation, recorder);
+        ContinuationPastViolation.after(violation.property()).isPresent()
+            && isKnown(violation, recorder);
     if (continues) {
       recorder.record(new Entry.Continued(violation.property()));
     }
@@ -321,8 +322,8 @@ public final class SimulatedRun {
   private void run(Simulation simulation, SimCluster cluster, RunRecorder recorder)
       throws IOException, InterruptedException {
     FaultPlan plan = FaultPlan.of(context.experiment(), cluster.capabilities());
-    PendingRequests requests =
-        new PendingRequests(
+    UnansweredRequestRecorder requests =
+        new UnansweredRequestRecorder(
             simulation, recorder, recorder.events().setup().promises(Tolerance.IDLE_PERIODS));
     if (simulation.features().contains(Feature.ALWAYS_REPLIES)) {
       simulation.observe(requests);

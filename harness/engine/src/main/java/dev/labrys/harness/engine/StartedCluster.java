@@ -11,7 +11,7 @@ import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.existing.ExistingCluster;
-import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.harness.engine.spec.ClusterPlan;
@@ -68,18 +68,19 @@ public final class StartedCluster implements AutoCloseable {
       ClusterPlan plan, Seed seed, Program program, Optional<String> image, Starter nodes)
       throws IOException {
     return start(
-        OpenLinks.open(plan.links(), plan.tested().framing(), seed), program, image, nodes);
+        ProvisionedLinks.open(plan.links(), plan.tested().framing(), seed), program, image, nodes);
   }
 
   /// Starts nodes on open links, which the result owns.
   static StartedCluster start(
-      OpenLinks links, Program program, Optional<String> image, Starter nodes) throws IOException {
+      ProvisionedLinks links, Program program, Optional<String> image, Starter nodes)
+      throws IOException {
     try {
       Cluster cluster = nodes.start(links.links());
       try {
         setUp(program, cluster);
       } catch (IOException | RuntimeException e) {
-        BestEffort.closeAfter(e, cluster::close);
+        TryAll.closeAfter(e, cluster::close);
         throw e;
       }
       StartedCluster started =
@@ -95,13 +96,13 @@ public final class StartedCluster implements AutoCloseable {
       started.linkRemark = links.remark();
       return started;
     } catch (IOException | RuntimeException e) {
-      BestEffort.closeAfter(e, closer(program));
-      BestEffort.closeAfter(e, links);
+      TryAll.closeAfter(e, closer(program));
+      TryAll.closeAfter(e, links);
       throw e;
     }
   }
 
-  /// Returns [OpenLinks#remark].
+  /// Returns [ProvisionedLinks#remark].
   Optional<String> linkRemark() {
     return linkRemark;
   }

@@ -32,7 +32,9 @@ final class LiveCheckTest {
 
   private Recorder recorder(LiveCheck check) throws IOException {
     return Recorder.toFile(
-        folder.resolve("history.jsonl"), () -> clock.addAndGet(RecentKeys.INTERVAL_NANOS), check);
+        folder.resolve("history.jsonl"),
+        () -> clock.addAndGet(RecentKeyChecker.INTERVAL_NANOS),
+        check);
   }
 
   private static void await(BooleanSupplier condition) {

@@ -2,7 +2,7 @@ package dev.labrys.harness.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.run.raft.Invariants;
+import dev.labrys.checker.run.raft.RaftInvariantChecker;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.NodeId;
@@ -46,7 +46,7 @@ public final class ScriptedCluster {
   public ScriptedCluster(RaftSetup setup, int voters, int size, Seed seed) {
     simulation = create(setup, voters, size, seed);
     cluster = new SimCluster(simulation);
-    simulation.observe(new Invariants(simulation.features(), simulation.members(), size));
+    simulation.observe(new RaftInvariantChecker(simulation.features(), simulation.members(), size));
     simulation.observe(
         new Observer() {
           @Override

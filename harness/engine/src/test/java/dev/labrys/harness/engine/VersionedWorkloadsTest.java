@@ -6,7 +6,7 @@ import dev.labrys.checker.SearchBudget;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.Symptom;
-import dev.labrys.checker.run.review.Examination;
+import dev.labrys.checker.run.review.WorkloadExamination;
 import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.Timeline;
@@ -73,7 +73,7 @@ final class VersionedWorkloadsTest {
     return IntStream.range(0, SEEDS)
         .mapToObj(seed -> run(Workloads.BUILT_IN.named(workload), bug, seed))
         .flatMap(record ->
-            new Examination(
+            new WorkloadExamination(
                     record,
                     workload,
                     Workloads.BUILT_IN.named(workload).checks().get(workload),

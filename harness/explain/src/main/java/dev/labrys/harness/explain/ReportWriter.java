@@ -4,10 +4,10 @@ import dev.labrys.checker.result.FailureBarrier;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.Judgment;
 import dev.labrys.checker.run.audit.AuditCheck;
-import dev.labrys.checker.run.consistency.LostWrites;
+import dev.labrys.checker.run.consistency.LostWriteFinder;
 import dev.labrys.checker.run.liveness.Availability;
-import dev.labrys.checker.run.liveness.Health;
-import dev.labrys.checker.run.liveness.Window;
+import dev.labrys.checker.run.liveness.ClusterHealth;
+import dev.labrys.checker.run.liveness.HealthyWindow;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.AtomicFile;
@@ -19,11 +19,11 @@ import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.explain.story.FaultSentences;
 import dev.labrys.harness.explain.story.SourceLines;
-import dev.labrys.harness.explain.story.Stories;
+import dev.labrys.harness.explain.story.ViolationStoryBuilder;
 import dev.labrys.harness.report.RunPage;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Story;
-import dev.labrys.harness.systemfile.Fixes;
+import dev.labrys.harness.systemfile.EnabledFixes;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.history.record.Entry;
@@ -108,7 +108,8 @@ public final class ReportWriter {
     List<Story> stories = new ArrayList<>();
     for (Violation violation : judged.violations()) {
       try {
-        stories.add(Stories.of(judged, record, violation).withNodes(record.setup().nodes()));
+        stories.add(
+            ViolationStoryBuilder.of(judged, record, violation).withNodes(record.setup().nodes()));
       } catch (IOException | RuntimeException | StackOverflowError | OutOfMemoryError e) {
         stories.add(Story.of(violation).withNotes(List.of("The story could not be told: " + e)));
       }
@@ -149,7 +150,7 @@ public final class ReportWriter {
     Experiment experiment = folder.readExperiment();
     List<Story> stories = new ArrayList<>(judged.stories());
     // Patches shift the lines of a working tree.
-    boolean isPatched = experiment.cluster().settings().has(Fixes.SETTING);
+    boolean isPatched = experiment.cluster().settings().has(EnabledFixes.SETTING);
     if (isOwnRun && !isPatched && !stories.isEmpty() && !Files.exists(folder.sourceLines())) {
       JsonFiles.write(
           folder.sourceLines(),
@@ -174,7 +175,7 @@ public final class ReportWriter {
   }
 
   private static List<RunReport.Loss> losses(RunRecord record, Judgment check) {
-    return LostWrites.of(record, check.checkResults()).entrySet().stream()
+    return LostWriteFinder.of(record, check.checkResults()).entrySet().stream()
         .map(lost ->
             new RunReport.Loss(
                 lost.getKey(), lost.getValue().stream().map(Operation::returnTime).toList()))
@@ -306,8 +307,9 @@ public final class ReportWriter {
     Availability service = Availability.of(record.history());
     long from = events.start(Entry.Phase.LOAD).orElse(0);
     long bound = record.setup().recoveryNanos();
-    Health health = new Health(events);
-    List<Window> all = health.windows(from, events.loadEndNanos(), events.setup().electionNanos());
+    ClusterHealth health = new ClusterHealth(events);
+    List<HealthyWindow> all =
+        health.windows(from, events.loadEndNanos(), events.setup().electionNanos());
     List<RunReport.Window> windows = new ArrayList<>();
     Map<Integer, RunReport.Recovery> recoveries = new TreeMap<>();
     NavigableMap<Long, Integer> changes = changes(events.faults());
@@ -316,7 +318,7 @@ public final class ReportWriter {
             .filter(RecordedFault::wasInjected)
             .map(RecordedFault::startNanos)
             .collect(Collectors.toCollection(TreeSet::new));
-    for (Window window : all) {
+    for (HealthyWindow window : all) {
       Optional<Map.Entry<Long, Integer>> change =
           Optional.ofNullable(changes.floorEntry(window.fromNanos()));
       // Polls may confirm a window only some time after the change that has opened it.

@@ -3,18 +3,18 @@ package dev.labrys.harness.explain;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.audit.AuditCheck;
-import dev.labrys.checker.run.coverage.Failovers;
+import dev.labrys.checker.run.coverage.FailoverCoverage;
 import dev.labrys.checker.run.crash.CrashCheck;
-import dev.labrys.checker.run.excuse.Excuses;
-import dev.labrys.checker.run.liveness.Liveness;
+import dev.labrys.checker.run.excuse.FailureExcuses;
+import dev.labrys.checker.run.liveness.LivenessCheck;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.report.Latencies;
-import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.StoryText;
+import dev.labrys.harness.report.TerminalLayout;
 import dev.labrys.history.record.Setup;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,9 +33,9 @@ public final class RunText {
   private static final int MAX_NOTES = 3;
 
   private final RunReport report;
-  private final Layout out;
+  private final TerminalLayout out;
 
-  private RunText(RunReport report, Layout out) {
+  private RunText(RunReport report, TerminalLayout out) {
     this.report = report;
     this.out = out;
   }
@@ -43,11 +43,13 @@ public final class RunText {
   /// Returns the summary of a run.
   ///
   /// @param folder the run folder, as it should be displayed
-  public static Layout of(
-      RunReport report, Experiment experiment, Path folder, Layout.Style style) {
+  public static TerminalLayout of(
+      RunReport report, Experiment experiment, Path folder, TerminalLayout.Style style) {
     Optional<Story> story = report.stories().stream().findFirst();
-    Layout out =
-        story.map(each -> StoryText.of(each, style).blank()).orElseGet(() -> new Layout(style));
+    TerminalLayout out =
+        story
+            .map(each -> StoryText.of(each, style).blank())
+            .orElseGet(() -> new TerminalLayout(style));
     RunText text = new RunText(report, out);
     out.verdict(report.conclusion().status(), text.subject()).blank();
     story.ifPresent(each -> StoryText.summarize(each, out));
@@ -101,7 +103,7 @@ public final class RunText {
       case VACUOUS, UNKNOWN, INCONCLUSIVE -> {
         report.conclusion().reasons().stream()
             .limit(MAX_NOTES)
-            .forEach(reason -> out.paragraph(Layout.Tone.WARNING, "  ", reason));
+            .forEach(reason -> out.paragraph(TerminalLayout.Tone.WARNING, "  ", reason));
         out.blank();
         if (!report.stalls().intervals().isEmpty()) {
           out.field(
@@ -189,9 +191,9 @@ public final class RunText {
         out.field("unchecked", result.checker() + ": " + result.reason());
       } else if (result.status() == Status.VALID) {
         switch (result.checker()) {
-          case Liveness.CHECKER -> out.field("liveness", result.reason());
-          case Failovers.CHECKER -> out.field("failovers", result.reason());
-          case Excuses.CHECKER -> out.field("excused", result.reason());
+          case LivenessCheck.CHECKER -> out.field("liveness", result.reason());
+          case FailoverCoverage.CHECKER -> out.field("failovers", result.reason());
+          case FailureExcuses.CHECKER -> out.field("excused", result.reason());
           case AuditCheck.CHECKER -> describeAudit().ifPresent(checked::add);
           default -> {}
         }
@@ -264,7 +266,7 @@ public final class RunText {
         .sorted(Comparator.comparing(result -> result.status() != report.conclusion().status()))
         .forEach(result ->
             out.paragraph(
-                Layout.Tone.NORMAL,
+                TerminalLayout.Tone.NORMAL,
                 ("  %-12s %-" + width + "s  ").formatted(result.label(), result.checker()),
                 result.reason()));
     out.blank();

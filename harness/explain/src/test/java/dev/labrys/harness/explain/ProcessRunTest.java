@@ -11,7 +11,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.RunsToClean;
 import dev.labrys.cluster.machine.KernelLinks;
-import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeConditionInjector;
 import dev.labrys.cluster.process.ProcessLeftovers;
 import dev.labrys.harness.engine.Drivers;
 import dev.labrys.harness.engine.Processes;
@@ -163,7 +163,7 @@ final class ProcessRunTest {
   @Test
   @Tag("night-clusters")
   void replaysViolationBetweenSimulationAndProcesses() throws IOException {
-    Assumptions.assumeTrue(MachineConditions.probe().has(Capability.LOSE_UNSYNCED_WRITES));
+    Assumptions.assumeTrue(NodeConditionInjector.probe().has(Capability.LOSE_UNSYNCED_WRITES));
     String schedule =
         """
         1s..2s timer-drift:target=n2,rate=-20%

@@ -11,9 +11,9 @@ import dev.labrys.harness.engine.Run;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.Samples;
 import dev.labrys.harness.engine.SimulatedRun;
-import dev.labrys.harness.engine.spec.Circumstances;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.SupportedWorkloads;
+import dev.labrys.harness.engine.spec.ViolationCircumstances;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.Operation;
@@ -305,7 +305,8 @@ final class SimulatedRunTest {
     long electedNanos = events.leaderships().getFirst().interval().fromNanos();
     LongFunction<Set<String>> before =
         nanos ->
-            Circumstances.of(new Violation("p", Violation.Kind.CRASH, List.of(), nanos, ""), events)
+            ViolationCircumstances.of(
+                    new Violation("p", Violation.Kind.CRASH, List.of(), nanos, ""), events)
                 .faults();
 
     assertThat(before.apply(electedNanos - 1)).doesNotContain("new-leader");

@@ -4,7 +4,7 @@ import dev.labrys.checker.LinearizabilityChecker;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.model.Model;
 import dev.labrys.checker.result.CheckedHistory;
-import dev.labrys.harness.report.Layout;
+import dev.labrys.harness.report.TerminalLayout;
 import dev.labrys.harness.report.VerdictPage;
 import dev.labrys.harness.report.VerdictText;
 import dev.labrys.history.History;
@@ -55,7 +55,7 @@ public final class Linearizability {
     throw new AssertionFailedError(
         "%n%s%n%s"
             .formatted(
-                VerdictText.render(checkedHistory, Layout.Style.PLAIN),
+                VerdictText.render(checkedHistory, TerminalLayout.Style.PLAIN),
                 writeReport(checkedHistory, testName)));
   }
 
@@ -85,7 +85,7 @@ public final class Linearizability {
   /// Writes an HTML report to the build's output directory, and returns a message with its
   /// location.
   private static String writeReport(CheckedHistory checkedHistory, String testName) {
-    Path file = TestResults.folder().resolve(testName + ".html");
+    Path file = TestOutputDirectory.folder().resolve(testName + ".html");
     try {
       Files.createDirectories(file.resolveSibling("."));
       try (OutputStream out = Files.newOutputStream(file)) {

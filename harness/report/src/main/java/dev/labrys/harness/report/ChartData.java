@@ -78,12 +78,12 @@ final class ChartData {
         byFunction.entrySet().stream().limit(MAX_FUNCTIONS).toList(),
         function -> {
           text("name", function.getKey());
-          points(Sample.of(function.getValue(), budget, clock));
+          points(PlottedOperationSample.of(function.getValue(), budget, clock));
           lines(function.getValue());
         });
   }
 
-  private void points(Sample sample) {
+  private void points(PlottedOperationSample sample) {
     json.writeNumberProperty("total", sample.total());
     List<Operation> points = sample.operations();
     arrays.deltas("at", points, point -> clock.clamp(point.callTime()) / NANOS_PER_MICRO);

@@ -14,7 +14,7 @@ import java.util.SequencedMap;
 /// reloads itself while a test is running.
 ///
 /// @param listings the rows by their directories, the newest first
-public record IndexPage(Path directory, SequencedMap<Path, Listing> listings) {
+public record IndexPage(Path directory, SequencedMap<Path, IndexListing> listings) {
 
   private static final HtmlFile FILE =
       new HtmlFile(

@@ -3,7 +3,7 @@ package dev.labrys.harness.report;
 import dev.labrys.checker.LevelVerdict;
 import dev.labrys.checker.isolation.LevelFinding;
 import dev.labrys.checker.isolation.Witness;
-import dev.labrys.harness.report.Layout.Tone;
+import dev.labrys.harness.report.TerminalLayout.Tone;
 import dev.labrys.history.FaultInterval;
 import dev.labrys.history.Operation;
 import java.io.IOException;
@@ -22,8 +22,8 @@ public record LevelReport(String source, LevelVerdict verdict, List<FaultInterva
           List.of("page.css", "witness.css"),
           List.of("element.js", "theme.js", "levels.js"));
 
-  public Layout text(Layout.Style style) {
-    Layout out = new Layout(style);
+  public TerminalLayout text(TerminalLayout.Style style) {
+    TerminalLayout out = new TerminalLayout(style);
     out.verdict(verdict.status(), DisplayText.text(source, LIMIT) + "  " + verdict.required());
     out.blank().paragraph(Tone.STRONG, "  ", DisplayText.sentence(verdict.reason(), LIMIT));
     verdict.witness().ifPresent(witness -> explain(witness, out));
@@ -44,7 +44,7 @@ public record LevelReport(String source, LevelVerdict verdict, List<FaultInterva
                     DisplayText.duration(verdict.nanos())));
   }
 
-  private void explain(Witness witness, Layout out) {
+  private void explain(Witness witness, TerminalLayout out) {
     WitnessFigure figure = new WitnessFigure(witness, verdict.omissions(), faults);
     out.blank();
     for (List<Operation> operations : List.of(witness.operations(), witness.evidence())) {

@@ -1,6 +1,6 @@
 package dev.labrys.harness.report;
 
-import dev.labrys.harness.report.Layout.Tone;
+import dev.labrys.harness.report.TerminalLayout.Tone;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntFunction;
@@ -17,24 +17,24 @@ public final class StoryText {
   private static final int LOG_LINES = 5;
 
   private final Story story;
-  private final Layout out;
+  private final TerminalLayout out;
 
-  private StoryText(Story story, Layout out) {
+  private StoryText(Story story, TerminalLayout out) {
     this.out = out;
     this.story = story.withoutContext();
   }
 
   /// Returns the violation, the steps, and the logs and states at the end.
   public static String of(Story story) {
-    return of(story, Layout.Style.PLAIN).toString();
+    return of(story, TerminalLayout.Style.PLAIN).toString();
   }
 
-  public static Layout of(Story story, Layout.Style style) {
-    return new StoryText(story, new Layout(style)).format();
+  public static TerminalLayout of(Story story, TerminalLayout.Style style) {
+    return new StoryText(story, new TerminalLayout(style)).format();
   }
 
   /// Adds the few lines with which a failure ends: the violation, and what led to it.
-  public static void summarize(Story story, Layout out) {
+  public static void summarize(Story story, TerminalLayout out) {
     out.paragraph(Tone.BAD, "  ", DisplayText.sentence(story.violation().headline(), SUMMARY_LIMIT))
         .paragraph(
             Tone.NORMAL, "  ", DisplayText.sentence(story.violation().describe(), SUMMARY_LIMIT))
@@ -60,7 +60,7 @@ public final class StoryText {
         + DisplayText.words(step.text(), SUMMARY_LIMIT / 2);
   }
 
-  private Layout format() {
+  private TerminalLayout format() {
     out.paragraph(Tone.STRONG, "", DisplayText.sentence(story.violation().headline(), LIMIT));
     out.paragraph(Tone.NORMAL, "", DisplayText.sentence(story.violation().describe(), LIMIT));
     story.violation().details().forEach(detail -> out.paragraph(Tone.NORMAL, "    ", detail));

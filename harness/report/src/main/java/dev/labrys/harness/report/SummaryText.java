@@ -24,8 +24,8 @@ public record SummaryText(Summary summary) {
   /// commands. If a problem takes several lines, those come first.
   ///
   /// @param page the page with everything else
-  public Layout terminal(String page, Layout.Style style) {
-    Layout out = new Layout(style);
+  public TerminalLayout terminal(String page, TerminalLayout.Style style) {
+    TerminalLayout out = new TerminalLayout(style);
     Optional<Summary.Item> first = summary.failures().stream().findFirst();
     summary.problems().stream()
         .findFirst()
@@ -60,17 +60,17 @@ public record SummaryText(Summary summary) {
   }
 
   /// Returns everything about one finding.
-  public static Layout explain(Summary.Item finding, Layout.Style style) {
-    Layout out =
+  public static TerminalLayout explain(Summary.Item finding, TerminalLayout.Style style) {
+    TerminalLayout out =
         StoryText.of(finding.story(), style)
             .blank()
-            .paragraph(Layout.Tone.STRONG, "", finding.heading());
-    finding.details().forEach(detail -> out.paragraph(Layout.Tone.NORMAL, "  ", detail));
+            .paragraph(TerminalLayout.Tone.STRONG, "", finding.heading());
+    finding.details().forEach(detail -> out.paragraph(TerminalLayout.Tone.NORMAL, "  ", detail));
     finding.steps().forEach(step -> out.command(step.purpose(), step.command()));
     return out;
   }
 
-  private static void list(Layout out, String noun, List<String> items, int max) {
+  private static void list(TerminalLayout out, String noun, List<String> items, int max) {
     int shown = out.style().isVerbose() ? items.size() : Math.min(max, items.size());
     for (int i = 0; i < shown; i++) {
       String more =

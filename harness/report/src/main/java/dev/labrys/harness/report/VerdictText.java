@@ -2,7 +2,7 @@ package dev.labrys.harness.report;
 
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.result.CheckedHistory;
-import dev.labrys.harness.report.Layout.Tone;
+import dev.labrys.harness.report.TerminalLayout.Tone;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
 import java.util.List;
@@ -23,14 +23,14 @@ public final class VerdictText {
   private static final int STATE_LIMIT = 60;
   private static final int SENTENCE_LIMIT = 2000;
 
-  private final Layout out;
+  private final TerminalLayout out;
 
-  private VerdictText(Layout out) {
+  private VerdictText(TerminalLayout out) {
     this.out = out;
   }
 
-  public static Layout render(CheckedHistory checkedHistory, Layout.Style style) {
-    VerdictText text = new VerdictText(new Layout(style));
+  public static TerminalLayout render(CheckedHistory checkedHistory, TerminalLayout.Style style) {
+    VerdictText text = new VerdictText(new TerminalLayout(style));
     switch (checkedHistory.verdict()) {
       case Verdict.Valid valid -> text.valid(checkedHistory, valid);
       case Verdict.Invalid invalid -> text.invalid(checkedHistory, invalid);

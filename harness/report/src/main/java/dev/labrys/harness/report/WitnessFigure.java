@@ -3,7 +3,7 @@ package dev.labrys.harness.report;
 import dev.labrys.checker.isolation.Anomaly;
 import dev.labrys.checker.isolation.Witness;
 import dev.labrys.history.FaultInterval;
-import dev.labrys.history.Omission;
+import dev.labrys.history.OmittedHistoryField;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
@@ -34,10 +34,10 @@ final class WitnessFigure {
   static final int BARS_START = 270;
 
   private final Witness witness;
-  private final List<Omission> omissions;
+  private final List<OmittedHistoryField> omissions;
   private final List<FaultInterval> faults;
 
-  WitnessFigure(Witness witness, List<Omission> omissions, List<FaultInterval> faults) {
+  WitnessFigure(Witness witness, List<OmittedHistoryField> omissions, List<FaultInterval> faults) {
     this.witness = witness;
     this.omissions = omissions;
     this.faults = faultsAround(witness, faults);
@@ -91,13 +91,13 @@ final class WitnessFigure {
   }
 
   private boolean hasTimes() {
-    return !omissions.contains(Omission.ORDER)
+    return !omissions.contains(OmittedHistoryField.ORDER)
         && witness.operations().stream().anyMatch(Operation::isTimed);
   }
 
   private String describe(Operation operation, boolean showsTimes, int limit) {
     StringJoiner prefix = new StringJoiner(", ", "", ": ").setEmptyValue("");
-    if (!omissions.contains(Omission.PROCESSES)) {
+    if (!omissions.contains(OmittedHistoryField.PROCESSES)) {
       prefix.add("process " + operation.process());
     }
     if (showsTimes) {

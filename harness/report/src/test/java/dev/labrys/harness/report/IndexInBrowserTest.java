@@ -17,15 +17,22 @@ import org.junit.jupiter.api.io.TempDir;
 final class IndexInBrowserTest {
   @Test
   void filtersTestsAndNoticesOneThatWasKilled(@TempDir Path folder) throws IOException {
-    SequencedMap<Path, Listing> listings = new LinkedHashMap<>();
+    SequencedMap<Path, IndexListing> listings = new LinkedHashMap<>();
     listings.put(
         folder.resolve("a"),
-        new Listing(
-            Listing.Kind.HUNT, "hunt in etcd", 0, 0, true, Optional.empty(), List.of(), List.of()));
+        new IndexListing(
+            IndexListing.Kind.HUNT,
+            "hunt in etcd",
+            0,
+            0,
+            true,
+            Optional.empty(),
+            List.of(),
+            List.of()));
     listings.put(
         folder.resolve("b"),
-        new Listing(
-            Listing.Kind.RUN,
+        new IndexListing(
+            IndexListing.Kind.RUN,
             "queue",
             0,
             0,

@@ -42,7 +42,8 @@ final class VerdictTextTest {
   void usesColorOnlyWhenEnabled() {
     assertThat(plain(CheckedHistories.staleRead())).doesNotContain("\u001b");
     assertThat(
-            VerdictText.render(CheckedHistories.staleRead(), new Layout.Style(100, true, false))
+            VerdictText.render(
+                    CheckedHistories.staleRead(), new TerminalLayout.Style(100, true, false))
                 .toString())
         .contains("\u001b[31;1mINVALID  \u001b[0m");
   }
@@ -74,7 +75,7 @@ final class VerdictTextTest {
   }
 
   private static String plain(CheckedHistory checkedHistory) {
-    return VerdictText.render(checkedHistory, Layout.Style.PLAIN).toString();
+    return VerdictText.render(checkedHistory, TerminalLayout.Style.PLAIN).toString();
   }
 
   private static CheckedHistory manyLongWrites(int count) {

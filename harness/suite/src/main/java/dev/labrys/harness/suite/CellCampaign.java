@@ -17,7 +17,7 @@ import dev.labrys.harness.search.campaign.PlannedRun;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Tally;
-import dev.labrys.harness.search.scenario.Swarm;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.suite.results.CampaignScope;
 import dev.labrys.harness.suite.results.Part;
 import dev.labrys.history.Seed;
@@ -33,15 +33,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/// The campaign of one [Cell] in one night. It proceeds in turns: a single run, or a hunt of the
-/// same length. Turns may be concurrent, because they take their runs from the same streams.
+/// The campaign of one [MatrixCell] in one night. It proceeds in turns: a single run, or a hunt of
+/// the same length. Turns may be concurrent, because they take their runs from the same streams.
 final class CellCampaign {
   /// Shrinking a finding, and rerunning it, each take about as long as this many turns.
   private static final int TURNS_PER_FINDING = 3;
 
   private static final int MAX_RERUNS = 100;
 
-  private final Cell cell;
+  private final MatrixCell cell;
   private final ClusterPlan cluster;
   private final Duration time;
   private final KnownFindings known;
@@ -59,7 +59,7 @@ final class CellCampaign {
   /// @param before the results before the night was interrupted
   CellCampaign(
       Suite suite,
-      Cell cell,
+      MatrixCell cell,
       Seed night,
       Optional<Part> before,
       RunExecutor executor,
@@ -101,10 +101,11 @@ final class CellCampaign {
 
   private CampaignScope prepareStreams() throws IOException {
     CampaignScope scope = CampaignScope.of(executor, List.of());
-    for (Cell.Mix mix : cell.mixes()) {
-      if (mix.equals(Cell.Mix.HUNT)) {
-        Swarm swarm =
-            Swarm.of(cell.cluster(), OptionalInt.of(cluster.nodes()), known, executor.drivers())
+    for (MatrixCell.Mix mix : cell.mixes()) {
+      if (mix.equals(MatrixCell.Mix.HUNT)) {
+        ScenarioSwarm swarm =
+            ScenarioSwarm.of(
+                    cell.cluster(), OptionalInt.of(cluster.nodes()), known, executor.drivers())
                 .with(cell.testSettings());
         streams.add(PlannedRun.drawnFrom(swarm, seed).iterator());
         scope = CampaignScope.of(swarm, executor.drivers());
@@ -127,7 +128,7 @@ final class CellCampaign {
     return scope;
   }
 
-  private Experiment experiment(Cell.Mix mix) throws IOException {
+  private Experiment experiment(MatrixCell.Mix mix) throws IOException {
     ExperimentBuilder builder =
         mix.on(cell.cluster(), cell.testSettings()).huntContext(HuntContext.pinned(known));
     if (mix.failure().isPresent()) {
@@ -144,7 +145,7 @@ final class CellCampaign {
               Experiment.Demand.EVERY_FAULT));
       return builder.time(Collections.max(List.of(time, builder.build().timeForPlan()))).build();
     }
-    if (!mix.faults().equals(Cell.Mix.AVAILABILITY)) {
+    if (!mix.faults().equals(MatrixCell.Mix.AVAILABILITY)) {
       return builder.faults("auto:" + mix.faults()).time(time).build();
     }
     Capabilities possible = executor.drivers().of(cluster).capabilities();
@@ -163,7 +164,7 @@ final class CellCampaign {
     return builder.time(builder.build().timeForPlan().plusSeconds(1)).build();
   }
 
-  Cell cell() {
+  MatrixCell cell() {
     return cell;
   }
 
@@ -186,7 +187,7 @@ final class CellCampaign {
     Budget budget = Budget.until(deadline).endingWhen(cell.goal()::isFoundIn);
     campaign.perform(
         streams.get(mix),
-        cell.mixes().get(mix).equals(Cell.Mix.HUNT)
+        cell.mixes().get(mix).equals(MatrixCell.Mix.HUNT)
             ? budget.startingBefore(deadline.within(time))
             : budget.limitedTo(1),
         listener);

@@ -2,8 +2,8 @@ package dev.labrys.harness.suite;
 
 import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.engine.spec.ClusterPlan;
+import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.Deadline;
-import dev.labrys.harness.search.campaign.Goal;
 import dev.labrys.harness.suite.results.Nights;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +31,8 @@ final class CellScheduler {
     this.hasBudget = hasBudget;
     runs.stream()
         .sorted(
-            Comparator.comparing((CellCampaign run) -> run.cell().goal().kind() != Goal.Kind.CANARY)
+            Comparator.comparing(
+                    (CellCampaign run) -> run.cell().goal().kind() != CampaignGoal.Kind.CANARY)
                 .thenComparingLong(run -> -nightsSincePass(run.cell(), earlier)))
         .forEach(run ->
             started.put(run, run.part().tally().runs(count -> !count.isProbe()) > 0 ? 1 : 0));
@@ -42,7 +43,7 @@ final class CellScheduler {
         .ifPresent(entry -> entry.setValue(0));
   }
 
-  private static long nightsSincePass(Cell cell, Nights earlier) {
+  private static long nightsSincePass(MatrixCell cell, Nights earlier) {
     return earlier.results().reversed().stream()
         .takeWhile(
             night -> night.part(cell.label()).filter(part -> part.verdict().passes()).isEmpty())

@@ -7,9 +7,9 @@ import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Shard;
+import dev.labrys.harness.suite.results.CampaignOrigin;
 import dev.labrys.harness.suite.results.Night;
 import dev.labrys.harness.suite.results.Nights;
-import dev.labrys.harness.suite.results.Origin;
 import dev.labrys.harness.suite.results.Part;
 import dev.labrys.harness.suite.results.Results;
 import dev.labrys.harness.suite.results.ResultsFolder;
@@ -45,7 +45,7 @@ public final class NightRunner {
   /// Reruns take at most one of this many parts of the budget.
   private static final int RERUN_SHARE = 4;
 
-  private final Origin origin;
+  private final CampaignOrigin origin;
   private final Options options;
   private final ResultsPublisher monitor;
   private final ResultsFolder folder;
@@ -86,8 +86,8 @@ public final class NightRunner {
     this.origin = suite.origin();
     this.options = options;
 
-    List<Cell> cells = new ArrayList<>();
-    for (Cell cell : suite.cells(options.shard().orElse(Shard.WHOLE))) {
+    List<MatrixCell> cells = new ArrayList<>();
+    for (MatrixCell cell : suite.cells(options.shard().orElse(Shard.WHOLE))) {
       cell.obstacle(drivers)
           .ifPresentOrElse(
               reason -> monitor.log("left out: %s: %s".formatted(cell.label(), reason)),
@@ -107,7 +107,7 @@ public final class NightRunner {
         resumed.isPresent() ? resumed.get().folder() : ResultsFolder.create(options.out(), origin);
     this.monitor = new ResultsPublisher(folder, origin, monitor);
     try {
-      for (Cell cell : cells) {
+      for (MatrixCell cell : cells) {
 
         RunExecutor executor =
             new RunExecutor(folder.runs(), drivers, cell.cluster().withFirstAlternatives(), 1)
@@ -133,7 +133,7 @@ public final class NightRunner {
     this.startNanos = System.nanoTime();
   }
 
-  private static Optional<Nights.Stored> interrupted(Origin origin, Options options)
+  private static Optional<Nights.Stored> interrupted(CampaignOrigin origin, Options options)
       throws IOException {
     return Nights.read(options.out(), origin.name(), ProgressMonitor.NONE).all().reversed().stream()
         .findFirst()

@@ -24,7 +24,7 @@ import java.util.Set;
 record OpenFinding(String id, Experiment plan, Optional<Experiment> original) {
 
   /// Returns the findings that were last saved in a combination, if their runs still exist.
-  static List<OpenFinding> in(Cell cell, Nights nights, ProgressMonitor monitor) {
+  static List<OpenFinding> in(MatrixCell cell, Nights nights, ProgressMonitor monitor) {
     List<OpenFinding> open = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     for (Nights.Stored night : nights.all().reversed()) {

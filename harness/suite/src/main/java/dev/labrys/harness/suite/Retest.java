@@ -3,18 +3,18 @@ package dev.labrys.harness.suite;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.RegressionTest;
+import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Finding;
-import dev.labrys.harness.search.campaign.Goal;
 import dev.labrys.harness.search.campaign.PlannedRun;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunCategory;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.hunt.Hunt;
+import dev.labrys.harness.suite.results.CampaignOrigin;
 import dev.labrys.harness.suite.results.CampaignScope;
-import dev.labrys.harness.suite.results.Origin;
 import dev.labrys.harness.suite.results.Results;
 import dev.labrys.history.Seed;
 import java.io.IOException;
@@ -93,10 +93,10 @@ public record Retest(
         origin(), Optional.empty(), CampaignScope.of(executor, notes(tally)), tally, deadline);
   }
 
-  public Origin origin() {
+  public CampaignOrigin origin() {
     Experiment first = saved.getFirst();
-    return Origin.of(
-        Origin.Kind.TEST,
+    return CampaignOrigin.of(
+        CampaignOrigin.Kind.TEST,
         first.cluster().tested().name(),
         "",
         List.of(),
@@ -129,7 +129,7 @@ public record Retest(
                     runs));
       }
     }
-    if (test.isPresent() && CampaignOutcome.of(Goal.CORRECT, tally).passes()) {
+    if (test.isPresent() && CampaignOutcome.of(CampaignGoal.CORRECT, tally).passes()) {
       // A shrunk plan can show its bug even though it is too small to be valid.
       long clean =
           tally.runs(count ->

@@ -14,11 +14,11 @@ import dev.labrys.harness.engine.spec.ClusterSelection;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.engine.spec.PlanFile;
 import dev.labrys.harness.engine.spec.SupportedWorkloads;
-import dev.labrys.harness.search.campaign.Goal;
+import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.Shard;
-import dev.labrys.harness.suite.results.Origin;
+import dev.labrys.harness.suite.results.CampaignOrigin;
 import dev.labrys.harness.suite.results.Part;
-import dev.labrys.harness.systemfile.Control;
+import dev.labrys.harness.systemfile.ControlExperiment;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.nemesis.Fault;
@@ -59,7 +59,7 @@ public record Suite(
     Optional<Duration> budget,
     Duration time,
     long maxBytes,
-    List<Cell> cells,
+    List<MatrixCell> cells,
     List<KnownFinding> known) {
   private static final Duration DEFAULT_TIME = Duration.ofSeconds(30);
   private static final int DEFAULT_NODES = 3;
@@ -78,7 +78,7 @@ public record Suite(
       ClusterPlan cluster,
       String name,
       String shape,
-      Goal goal,
+      CampaignGoal goal,
       TestSettings testSettings,
       YamlFields entry,
       Path directory) {
@@ -87,8 +87,9 @@ public record Suite(
       return entry.fields().containsKey(name) ? entry : suite;
     }
 
-    Cell cell(String workload, String faults, List<Cell.Mix> mixes, List<String> caveats) {
-      return new Cell(
+    MatrixCell cell(
+        String workload, String faults, List<MatrixCell.Mix> mixes, List<String> caveats) {
+      return new MatrixCell(
           new Part.Label(name, shape, workload, faults),
           cluster,
           goal,
@@ -125,7 +126,8 @@ public record Suite(
   private static Suite parseFields(Path file, String text, Optional<Deployment> override) {
     Set<String> names = new HashSet<>(TestSettings.FIELDS);
     names.addAll(Set.of("suite", "budget", "time", "disk", "deploy", "systems", "workloads"));
-    names.addAll(Set.of("faults", "nodes", "canaries", MAX_OUTAGE, Cell.Mix.AVAILABILITY, "known"));
+    names.addAll(
+        Set.of("faults", "nodes", "canaries", MAX_OUTAGE, MatrixCell.Mix.AVAILABILITY, "known"));
     YamlFields fields = YamlFields.of(YamlReader.read(text), names);
     Optional<Deployment> deployment =
         override.or(
@@ -138,8 +140,8 @@ public record Suite(
               "systems",
               yaml -> target(file, yaml, deployment, count, TestSettings.parse(fields))));
     }
-    List<Cell> cells = matrix(fields, targets);
-    if (cells.stream().allMatch(cell -> cell.goal().kind() == Goal.Kind.CANARY)) {
+    List<MatrixCell> cells = matrix(fields, targets);
+    if (cells.stream().allMatch(cell -> cell.goal().kind() == CampaignGoal.Kind.CANARY)) {
       throw fields.mapping().error("there is nothing to run: specify 'systems' and 'faults'");
     }
     return new Suite(
@@ -155,8 +157,8 @@ public record Suite(
   }
 
   /// Returns the canaries, and all combinations of the targets with workloads and faults.
-  private static List<Cell> matrix(YamlFields fields, List<Target> targets) {
-    Set<Cell> cells = new LinkedHashSet<>();
+  private static List<MatrixCell> matrix(YamlFields fields, List<Target> targets) {
+    Set<MatrixCell> cells = new LinkedHashSet<>();
     if (fields.optional("canaries", YamlFields::isTrue).orElse(true)) {
       Set<Part.Label> labeled = new HashSet<>();
       targets.stream()
@@ -167,11 +169,11 @@ public record Suite(
           .forEach(cells::add);
     }
     targets.forEach(target -> cells.addAll(combinations(fields, target, targets)));
-    if (fields.optional(Cell.Mix.AVAILABILITY, YamlFields::isTrue).orElse(true)) {
+    if (fields.optional(MatrixCell.Mix.AVAILABILITY, YamlFields::isTrue).orElse(true)) {
       cells.addAll(availability(cells));
     }
     Set<Part.Label> labels = new HashSet<>();
-    for (Cell cell : cells) {
+    for (MatrixCell cell : cells) {
       if (!labels.add(cell.label())) {
         throw fields
             .required("systems")
@@ -183,16 +185,16 @@ public record Suite(
 
   /// Returns a cell for each cluster that has a minority to lose, unless it has a real hunt, which
   /// begins with such a run.
-  private static List<Cell> availability(Set<Cell> cells) {
+  private static List<MatrixCell> availability(Set<MatrixCell> cells) {
     Set<ClusterPlan> covered =
         cells.stream()
             .filter(cell ->
-                cell.mixes().contains(Cell.Mix.HUNT)
+                cell.mixes().contains(MatrixCell.Mix.HUNT)
                     && !cell.cluster().deployment().has(Guarantee.VIRTUAL_TIME))
-            .map(Cell::cluster)
+            .map(MatrixCell::cluster)
             .collect(Collectors.toCollection(HashSet::new));
-    List<Cell> added = new ArrayList<>();
-    for (Cell cell : cells) {
+    List<MatrixCell> added = new ArrayList<>();
+    for (MatrixCell cell : cells) {
       if (cell.goal().expectsViolation()
           || cell.cluster().nodes() <= 2
           || !covered.add(cell.cluster())) {
@@ -200,14 +202,14 @@ public record Suite(
       }
       Set<FaultKind> allowed = allowedFaults(cell.cluster(), cells);
       if (cell.cluster().minorityLosses().stream().map(Fault::kind).anyMatch(allowed::contains)) {
-        Cell.Mix mix =
-            new Cell.Mix(
-                cell.mixes().contains(Cell.Mix.HUNT)
+        MatrixCell.Mix mix =
+            new MatrixCell.Mix(
+                cell.mixes().contains(MatrixCell.Mix.HUNT)
                     ? cell.cluster().tested().defaultWorkload()
                     : cell.mixes().getFirst().workload(),
-                Cell.Mix.AVAILABILITY);
+                MatrixCell.Mix.AVAILABILITY);
         added.add(
-            new Cell(
+            new MatrixCell(
                 new Part.Label(
                     cell.label().system(), cell.label().cluster(), mix.workload(), mix.faults()),
                 cell.cluster(),
@@ -222,7 +224,7 @@ public record Suite(
   }
 
   /// An existing cluster gets only the kinds of fault that the suite lists for it.
-  private static Set<FaultKind> allowedFaults(ClusterPlan cluster, Set<Cell> cells) {
+  private static Set<FaultKind> allowedFaults(ClusterPlan cluster, Set<MatrixCell> cells) {
     if (cluster.running().isEmpty()) {
       return Set.of(FaultKind.values());
     }
@@ -241,7 +243,7 @@ public record Suite(
   }
 
   /// Returns the cells of one target, without the workloads that only other targets support.
-  private static List<Cell> combinations(YamlFields fields, Target target, List<Target> all) {
+  private static List<MatrixCell> combinations(YamlFields fields, Target target, List<Target> all) {
     YamlFields source = target.sourceOf("workloads", fields);
     List<String> listed = source.items("workloads", yaml -> workload(yaml, all));
     SupportedWorkloads supported = SupportedWorkloads.of(target.cluster());
@@ -271,7 +273,7 @@ public record Suite(
         named.forEach((name, faults) -> headings.put(YamlFields.text(faults), name));
       }
     }
-    Set<Cell.Mix> mixes = new LinkedHashSet<>();
+    Set<MatrixCell.Mix> mixes = new LinkedHashSet<>();
     for (String workload : workloads) {
       target
           .sourceOf("faults", fields)
@@ -326,7 +328,7 @@ public record Suite(
             ? new YamlFields(yaml, Map.of("system", yaml))
             : YamlFields.of(yaml, names);
     ClusterSelection selection = ClusterSelection.parse(fields, file.resolveSibling(""));
-    Goal goal = fields.optional("expect", Suite::goal).orElse(Goal.CORRECT);
+    CampaignGoal goal = fields.optional("expect", Suite::goal).orElse(CampaignGoal.CORRECT);
     try {
       ClusterPlan cluster =
           selection.plan(system -> deployment.orElseGet(system::defaultDeployment), nodes);
@@ -352,14 +354,15 @@ public record Suite(
     }
   }
 
-  private static Goal goal(Yaml yaml) {
+  private static CampaignGoal goal(Yaml yaml) {
     if (yaml instanceof Yaml.Sequence(int _, List<Yaml> names)) {
-      return new Goal(
-          Goal.Kind.VIOLATION, names.stream().map(YamlFields::text).map(Symptom::new).toList());
+      return new CampaignGoal(
+          CampaignGoal.Kind.VIOLATION,
+          names.stream().map(YamlFields::text).map(Symptom::new).toList());
     }
     return switch (YamlFields.text(yaml)) {
-      case "valid" -> Goal.CORRECT;
-      case "violation" -> new Goal(Goal.Kind.VIOLATION, List.of());
+      case "valid" -> CampaignGoal.CORRECT;
+      case "violation" -> new CampaignGoal(CampaignGoal.Kind.VIOLATION, List.of());
       default ->
           throw yaml.error("expected 'valid' or 'violation', or a list such as [stale-read]");
     };
@@ -396,11 +399,11 @@ public record Suite(
     return limits;
   }
 
-  private static List<Cell.Mix> mixes(
+  private static List<MatrixCell.Mix> mixes(
       String workload, Yaml yaml, Target target, Map<String, Duration> limits) {
     String name = YamlFields.text(yaml);
     List<GrayFailure> failures =
-        name.equals(Cell.Mix.GRAY_FAILURES)
+        name.equals(MatrixCell.Mix.GRAY_FAILURES)
             ? List.of(GrayFailure.values())
             : GrayFailure.named(name).stream().toList();
     return failures.isEmpty()
@@ -408,25 +411,25 @@ public record Suite(
         : failures.stream()
             .map(GrayFailure::toString)
             .map(failure ->
-                new Cell.Mix(
+                new MatrixCell.Mix(
                     workload, failure, Optional.empty(), Optional.ofNullable(limits.get(failure))))
             .toList();
   }
 
-  private static Cell.Mix mix(String workload, Yaml yaml, Target target) {
+  private static MatrixCell.Mix mix(String workload, Yaml yaml, Target target) {
     String faults = YamlFields.text(yaml);
     Duration election = target.cluster().electionTimeout();
-    if (faults.equals(Cell.Mix.HUNT.faults())) {
-      return Cell.Mix.HUNT;
+    if (faults.equals(MatrixCell.Mix.HUNT.faults())) {
+      return MatrixCell.Mix.HUNT;
     }
     if (!Plan.isPath(faults)) {
       YamlFields.parse(yaml, text -> RandomFaults.parse(text, election));
-      return new Cell.Mix(workload, faults);
+      return new MatrixCell.Mix(workload, faults);
     }
     try {
       Plan plan = PlanFile.read(target.directory(), faults, election);
       InvalidInputException.require(!plan.equals(Plan.NONE), "it contains no faults");
-      return new Cell.Mix(workload, faults, Optional.of(plan));
+      return new MatrixCell.Mix(workload, faults, Optional.of(plan));
     } catch (IOException e) {
       throw yaml.error("can't read the plan " + e.getMessage());
     } catch (InvalidInputException e) {
@@ -435,10 +438,10 @@ public record Suite(
   }
 
   /// Returns combinations of the same system with settings that are known to be unsafe.
-  private static List<Cell> canaries(Target target) {
-    List<Cell> cells = new ArrayList<>();
+  private static List<MatrixCell> canaries(Target target) {
+    List<MatrixCell> cells = new ArrayList<>();
     ClusterPlan base = target.cluster().withFirstAlternatives();
-    for (Control control : base.tested().controls()) {
+    for (ControlExperiment control : base.tested().controls()) {
       if (!control.isValid()) {
         // Systems that differ only in the settings of the control share a canary.
         ClusterPlan canary = base.overriding(control.settings());
@@ -447,7 +450,7 @@ public record Suite(
                 canary,
                 canary.label(canary.settings()),
                 target.shape(),
-                Goal.of(control),
+                CampaignGoal.of(control),
                 target.testSettings(),
                 target.entry(),
                 target.directory());
@@ -456,7 +459,7 @@ public record Suite(
             broken.cell(
                 control.workload() + faults,
                 "canary",
-                List.of(Cell.Mix.of(control, canary)),
+                List.of(MatrixCell.Mix.of(control, canary)),
                 List.of()));
       }
     }
@@ -466,7 +469,7 @@ public record Suite(
   /// Returns the combinations that one machine runs.
   ///
   /// @throws InvalidInputException if there is none
-  public List<Cell> cells(Shard shard) {
+  public List<MatrixCell> cells(Shard shard) {
     if (shard.count() > cells.size()) {
       throw new InvalidInputException(
           "--shard: there are more shards than combinations (%d); 'labrys hunt --shard' splits the runs of one system"
@@ -478,7 +481,7 @@ public record Suite(
         .toList();
   }
 
-  Origin origin() {
+  CampaignOrigin origin() {
     List<String> arguments =
         deployment.map(kind -> List.of("--deploy", kind.toString())).orElse(List.of());
     // The canaries and the plans come from other files, so the text alone does not determine the
@@ -494,6 +497,6 @@ public record Suite(
                             .map(Plan::text)
                             .collect(Collectors.joining()))
                 .collect(Collectors.joining());
-    return Origin.of(Origin.Kind.SUITE, name, definition, arguments, known);
+    return CampaignOrigin.of(CampaignOrigin.Kind.SUITE, name, definition, arguments, known);
   }
 }

@@ -9,10 +9,10 @@ import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.RunStore;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Deadline;
+import dev.labrys.harness.search.campaign.GrayFailureSurvival;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunCategory;
 import dev.labrys.harness.search.campaign.RunExecutor;
-import dev.labrys.harness.search.campaign.Survival;
 import dev.labrys.harness.suite.results.Results;
 import dev.labrys.history.Seed;
 import java.io.File;
@@ -97,7 +97,7 @@ final class NightRunnerTest {
         .singleElement()
         .satisfies(part ->
             assertThat(part.tally().statistics().survivals())
-                .allMatch(Survival::wasDown)
+                .allMatch(GrayFailureSurvival::wasDown)
                 .isNotEmpty());
     String limited = text.replace("labrys-raft", system) + "max-outage: {leader-disk-stall: 3s}";
     assertThat(
@@ -162,7 +162,7 @@ final class NightRunnerTest {
         Suite.parse(
             out.resolve("sample.yaml"),
             TEXT.replace("labrys-raft", "{system: labrys-raft, set: {mutant: applies-twice}}"));
-    Cell cell = suite.cells().getFirst();
+    MatrixCell cell = suite.cells().getFirst();
     CellCampaign run =
         new CellCampaign(
             suite,

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.Deployment;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.harness.search.campaign.Goal;
+import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.Shard;
-import dev.labrys.harness.suite.results.Origin;
+import dev.labrys.harness.suite.results.CampaignOrigin;
 import dev.labrys.nemesis.RandomFaults;
 import dev.labrys.nemesis.TimeRange;
 import java.io.IOException;
@@ -58,7 +58,7 @@ final class SuiteTest {
     Suite suite = suite(TEXT.replace(", expect: violation", ""));
 
     assertThat(suite.cells())
-        .filteredOn(cell -> cell.goal().kind() == Goal.Kind.CANARY)
+        .filteredOn(cell -> cell.goal().kind() == CampaignGoal.Kind.CANARY)
         .extracting(cell -> cell.label().system())
         .containsExactly("labrys-raft reads=local");
   }
@@ -99,7 +99,7 @@ final class SuiteTest {
   void timesOfFaultsMayBeMultiplesOfTheElectionTimeout() {
     Suite suite = suite(TEXT.replace("[kill, partition]", "['kill:duration=1.5elections']"));
 
-    Cell cell = suite.cells().getLast();
+    MatrixCell cell = suite.cells().getLast();
     Duration election = cell.cluster().electionTimeout();
     long expected = election.toNanos() * 3 / 2;
     assertThat(RandomFaults.parse(cell.mixes().getFirst().faults(), election))
@@ -112,8 +112,8 @@ final class SuiteTest {
     Suite suite = Suite.read(Path.of("../../systems/known-bugs.yaml"), Optional.empty());
 
     assertThat(suite.cells())
-        .allMatch(cell -> cell.mixes().equals(List.of(Cell.Mix.HUNT)))
-        .allMatch(cell -> cell.goal().kind() == Goal.Kind.VIOLATION)
+        .allMatch(cell -> cell.mixes().equals(List.of(MatrixCell.Mix.HUNT)))
+        .allMatch(cell -> cell.goal().kind() == CampaignGoal.Kind.VIOLATION)
         .extracting(cell -> cell.label().system() + "/" + cell.cluster().nodes())
         .containsExactly(
             "etcd version=3.5.21/3",
@@ -132,7 +132,7 @@ final class SuiteTest {
             directory.resolve("suite.yaml"),
             "{suite: mine, systems: [./mine.yaml], faults: [kill]}");
     Files.writeString(system, "{extends: etcd}");
-    Origin withCanaries = Suite.read(file, Optional.empty()).origin();
+    CampaignOrigin withCanaries = Suite.read(file, Optional.empty()).origin();
     assertThat(Suite.read(file, Optional.empty()).origin()).isEqualTo(withCanaries);
 
     Files.writeString(system, "{extends: etcd, verify: [{expect: valid}]}");
@@ -185,8 +185,9 @@ final class SuiteTest {
         """;
 
     assertThat(suite(text + "faults: [pause]").cells())
-        .flatExtracting(Cell::mixes)
-        .containsExactly(new Cell.Mix("register", "pause"), new Cell.Mix("lease", "kill"));
+        .flatExtracting(MatrixCell::mixes)
+        .containsExactly(
+            new MatrixCell.Mix("register", "pause"), new MatrixCell.Mix("lease", "kill"));
     assertThatThrownBy(() -> suite(text)).hasMessageContaining("specify 'faults'");
   }
 
@@ -200,7 +201,7 @@ final class SuiteTest {
             + "systems: [%s]\n"
             + "workloads: [%s]\n";
 
-    List<Cell> cells = suite(text.formatted("labrys-raft, etcd", "register, queue")).cells();
+    List<MatrixCell> cells = suite(text.formatted("labrys-raft, etcd", "register, queue")).cells();
 
     assertThat(cells).hasSize(3);
     assertThat(cells.getLast().caveats()).singleElement().asString().contains("etcd", "queue");
@@ -235,12 +236,12 @@ final class SuiteTest {
         .extracting(cell -> cell.label().faults())
         .doesNotContain("availability");
     assertThat(suite(text.replace("kill,", "hunt,")).cells().getLast().mixes())
-        .containsExactly(new Cell.Mix("mixed", "availability"));
+        .containsExactly(new MatrixCell.Mix("mixed", "availability"));
   }
 
   @Test
   void aSystemsEntryOverridesTheBoundAndLoadOfTheSuite() {
-    Cell cell =
+    MatrixCell cell =
         suite(TEXT.replace("expect: violation", "recovery: 9s") + "recovery: 7s\nrate: 40\n")
             .cells()
             .getLast();

@@ -8,13 +8,13 @@ import dev.labrys.cluster.host.TemporaryFolders;
 import dev.labrys.cluster.watch.LogTail;
 import dev.labrys.harness.systemfile.artifacts.BuildCommands;
 import dev.labrys.harness.systemfile.artifacts.BuildMode;
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
 import dev.labrys.harness.systemfile.artifacts.MavenLibraries;
 import dev.labrys.harness.systemfile.artifacts.Memo;
+import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
 import dev.labrys.simulator.api.SimulatedSystem;
 import dev.labrys.simulator.jvm.JavaCommand;
 import dev.labrys.simulator.jvm.JvmRuntime;
-import dev.labrys.simulator.jvm.rewrite.BlockMarker;
+import dev.labrys.simulator.jvm.rewrite.BlockCoverageInstrumenter;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
@@ -65,7 +65,8 @@ final class Builds implements AutoCloseable {
   private final boolean areBorrowed;
   private final BuildMode mode;
 
-  private record Key(Path file, Preparation preparation, Settings settings, boolean isPatched) {}
+  private record Key(
+      Path file, PreparationFields preparation, Settings settings, boolean isPatched) {}
 
   Builds(BuildMode mode) {
     this(new ConcurrentHashMap<>(), false, mode);
@@ -133,7 +134,8 @@ final class Builds implements AutoCloseable {
     String program = system.operator().program().orElseThrow();
     String purpose =
         "the installation of %s %s"
-            .formatted(program, Objects.requireNonNull(values.get(Releases.VERSION)).getFirst());
+            .formatted(
+                program, Objects.requireNonNull(values.get(SelectedReleases.VERSION)).getFirst());
     Path binary = Path.of("bin", program);
     BuildCache.Task install =
         empty -> {
@@ -302,7 +304,7 @@ final class Builds implements AutoCloseable {
             .computeIfAbsent(
                 "blocks",
                 fingerprint(List.of(JvmRuntime.code())) + fingerprint(library),
-                empty -> BlockMarker.mark(library, empty.resolve(MARKED_CLASSES)));
+                empty -> BlockCoverageInstrumenter.mark(library, empty.resolve(MARKED_CLASSES)));
     return program.preceding(folder.resolve(MARKED_CLASSES));
   }
 
@@ -334,7 +336,7 @@ final class Builds implements AutoCloseable {
     return runtime.command(program, rewritten);
   }
 
-  /// Returns the folder with the built [Stub].
+  /// Returns the folder with the built [SyscallStub].
   static Path stub() throws IOException {
     Path sources = sources().resolve("simulator/stub");
     return BuildCache.ofUser()
@@ -393,7 +395,7 @@ final class Builds implements AutoCloseable {
     values.put(
         "labrys-classpath",
         List.of(
-            JavaCode.runnerClassPath()
+            UserJavaCode.runnerClassPath()
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator))));
     system
@@ -436,7 +438,7 @@ final class Builds implements AutoCloseable {
     return Stream.concat(
             system.preparation().needs().keySet().stream()
                 .flatMap(name -> ExternalCommand.find(name).stream()),
-            system.buildUses("labrys-classpath") ? JavaCode.runnerClassPath() : Stream.empty())
+            system.buildUses("labrys-classpath") ? UserJavaCode.runnerClassPath() : Stream.empty())
         .map(file -> file + "@" + file.toFile().lastModified())
         .collect(Collectors.joining(" "));
   }

@@ -13,7 +13,7 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.credentials.Tls;
-import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.keyvalue.KeyValueClient;
 import dev.labrys.cluster.keyvalue.MalformedReplyException;
 import dev.labrys.cluster.keyvalue.NotDoneException;
@@ -65,7 +65,7 @@ final class DescribedProgram
   private final Launcher launcher;
   private final Runbook runbook;
   private final SystemSettings system;
-  private final Endpoints endpoints;
+  private final NodeEndpoints endpoints;
   private final StatusRequests statuses;
 
   /// The values of the cluster-wide placeholders. Computed when the first node starts.
@@ -91,7 +91,7 @@ final class DescribedProgram
 
   /// @param system the values of all settings, and the key prefix and credentials of clients
   DescribedProgram(Launcher launcher, SystemSettings system, Dialer dialer) {
-    this.endpoints = new Endpoints(launcher.file(), system, dialer);
+    this.endpoints = new NodeEndpoints(launcher.file(), system, dialer);
     this.file = launcher.file();
     this.builds = launcher.builds();
     this.launcher = launcher;
@@ -278,7 +278,8 @@ final class DescribedProgram
       List<String> words = launched.getOrDefault(node.id(), Map.of()).getOrDefault(name, List.of());
       placeholders.put(name, List.of(String.join(" ", words)));
     }
-    placeholders.replace(Releases.VERSION, List.of(launcher.releases().version(node.release())));
+    placeholders.replace(
+        SelectedReleases.VERSION, List.of(launcher.releases().version(node.release())));
     try {
       send(node, call.template().text(placeholders).strip(), runbook.timeout());
     } catch (NotDoneException e) {
@@ -508,7 +509,7 @@ final class DescribedProgram
   /// Starts the missing gateways together, because each may wait for the others.
   private void startGateways(Map<NodeId, Address> nodes) {
     try {
-      BestEffort.forEachInParallel(
+      TryAll.forEachInParallel(
           nodes.keySet().stream()
               .filter(node -> endpoints.startsGateways() && !endpoints.hasGateway(node))
               .toList(),

@@ -12,8 +12,8 @@ import dev.labrys.simulator.api.SimulatedSystem;
 import dev.labrys.simulator.jvm.JavaCommand;
 import dev.labrys.simulator.protocol.Adapter;
 import dev.labrys.simulator.protocol.ChildPool;
-import dev.labrys.simulator.protocol.LoadedClasses;
-import dev.labrys.simulator.protocol.SharedLibrary;
+import dev.labrys.simulator.protocol.InProcessJavaAdapter;
+import dev.labrys.simulator.protocol.InProcessNativeAdapter;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,8 +75,8 @@ record DescribedSimulation(
     Adapter load() throws IOException {
       Optional<JavaCommand> java = java();
       return java.isPresent()
-          ? new LoadedClasses(java.get().classPath(), java.get().arguments())
-          : new SharedLibrary(sharedLibrary().orElseThrow());
+          ? new InProcessJavaAdapter(java.get().classPath(), java.get().arguments())
+          : new InProcessNativeAdapter(sharedLibrary().orElseThrow());
     }
   }
 
@@ -131,7 +131,7 @@ record DescribedSimulation(
   @Override
   public Map<String, String> settings() {
     Map<String, String> settings = new TreeMap<>(values.values());
-    file.fixesForNodes(values).ifPresent(fixes -> settings.put(Fixes.SETTING, fixes));
+    file.fixesForNodes(values).ifPresent(fixes -> settings.put(EnabledFixes.SETTING, fixes));
     return settings;
   }
 

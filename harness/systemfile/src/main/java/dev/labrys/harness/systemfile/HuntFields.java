@@ -47,7 +47,7 @@ record HuntFields(
     @Doc(
             "The runs of `systems check --verify`. Include a broken configuration, to show that"
                 + " tests can fail.")
-        List<Control> verify,
+        List<ControlExperiment> verify,
     DeclaredSettings settings) {
   /// The name by which a rule refers to the deployment.
   static final String DEPLOY = "deploy";

@@ -65,7 +65,7 @@ final class Inheritance {
   private static void requireUsedSettings(YamlFields base, YamlFields own) {
     Set<String> known = new TreeSet<>(entries(base, "settings").keySet());
     if (base.has("program") || own.has("program") || own.has("image")) {
-      known.addAll(Releases.SETTINGS);
+      known.addAll(SelectedReleases.SETTINGS);
     }
     for (Yaml command : entries(own, "commands").values()) {
       known.addAll(entries(YamlFields.of(command), "when").keySet());

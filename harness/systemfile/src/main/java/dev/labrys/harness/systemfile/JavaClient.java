@@ -4,7 +4,7 @@ import dev.labrys.cluster.ClientFactory;
 import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
-import dev.labrys.harness.systemfile.access.LoadedClients;
+import dev.labrys.harness.systemfile.access.ContextLoaderClientFactory;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +42,7 @@ sealed interface JavaClient permits JavaClient.Named, SqlFields {
 
     @Override
     public ClientFactory factory(ClassLoader loader, Map<String, List<String>> values) {
-      return new LoadedClients(create(ClientFactory.class, loader), loader);
+      return new ContextLoaderClientFactory(create(ClientFactory.class, loader), loader);
     }
 
     /// Returns a new instance of the class.

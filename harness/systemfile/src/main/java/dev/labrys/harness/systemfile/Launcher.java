@@ -38,8 +38,8 @@ import java.util.stream.Stream;
 record Launcher(SystemFile file, Builds builds, Settings settings, String image) {
   static final String PROGRAM = "program";
 
-  Releases releases() {
-    return new Releases(settings);
+  SelectedReleases releases() {
+    return new SelectedReleases(settings);
   }
 
   /// Returns the release number, path or image that selects a release.
@@ -73,7 +73,7 @@ record Launcher(SystemFile file, Builds builds, Settings settings, String image)
         throw new InvalidInputException(
             setting + " would have no effect: use {program} in the field 'start'");
       }
-    } else if (!version.startsWith("{") && !(canInstall && Releases.isNumber(version))) {
+    } else if (!version.startsWith("{") && !(canInstall && SelectedReleases.isNumber(version))) {
       throw new InvalidInputException(
           "%s: expected %s'installed', or a path that begins with . or /"
               .formatted(setting, canInstall ? "a complete release number such as 1.2.3, " : ""));
@@ -91,7 +91,7 @@ record Launcher(SystemFile file, Builds builds, Settings settings, String image)
   }
 
   private static boolean isExisting(String version) {
-    return version.equals(Releases.INSTALLED) || version.startsWith("/");
+    return version.equals(SelectedReleases.INSTALLED) || version.startsWith("/");
   }
 
   private boolean isLocal() {
@@ -100,7 +100,9 @@ record Launcher(SystemFile file, Builds builds, Settings settings, String image)
 
   private Path existing(String version) {
     String program =
-        version.equals(Releases.INSTALLED) ? file.operator().program().orElseThrow() : version;
+        version.equals(SelectedReleases.INSTALLED)
+            ? file.operator().program().orElseThrow()
+            : version;
     return ExternalCommand.find(program)
         .filter(Files::isRegularFile)
         .orElseThrow(() ->
@@ -113,10 +115,10 @@ record Launcher(SystemFile file, Builds builds, Settings settings, String image)
   private Map<String, List<String>> values(Release release) throws IOException {
     Map<String, List<String>> values = builds.get(file, settings);
     List<String> version = values.getOrDefault(releases().settingOf(release), List.of(""));
-    values.replace(Releases.VERSION, version);
+    values.replace(SelectedReleases.VERSION, version);
     if (isLocal()) {
       Path program =
-          Releases.isNumber(version.getFirst())
+          SelectedReleases.isNumber(version.getFirst())
               ? builds.install(file, values)
               : existing(version.getFirst());
       values.put(PROGRAM, List.of(program.toString()));
@@ -282,7 +284,7 @@ record Launcher(SystemFile file, Builds builds, Settings settings, String image)
         }
       }
       for (String program : programs) {
-        Path folder = Preparation.installationOf(Path.of(program));
+        Path folder = PreparationFields.installationOf(Path.of(program));
         // A folder such as /usr/local holds much more than this server.
         paths.add(
             folder.toString().matches("/|/usr|/usr/local")
@@ -360,15 +362,15 @@ record Launcher(SystemFile file, Builds builds, Settings settings, String image)
   /// image or file.
   String number(Release release) {
     String name = name(release);
-    return Releases.isNumber(name)
+    return SelectedReleases.isNumber(name)
         ? name
-        : Releases.numberIn(
+        : SelectedReleases.numberIn(
             printedVersion(release).orElse(name.substring(name.lastIndexOf('/') + 1)));
   }
 
   /// Returns the number of the initial release, if Labrys has installed it.
   Optional<String> installedNumber() {
     return Optional.of(name(releases().initial()))
-        .filter(name -> isLocal() && Releases.isNumber(name));
+        .filter(name -> isLocal() && SelectedReleases.isNumber(name));
   }
 }

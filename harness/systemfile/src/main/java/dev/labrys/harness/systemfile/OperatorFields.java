@@ -202,7 +202,7 @@ record OperatorFields(
         "templates",
         YamlFields.EXPECTED_NAME);
     require(
-        install.isEmpty() || (program.isPresent() && install.get().has(Releases.VERSION)),
+        install.isEmpty() || (program.isPresent() && install.get().has(SelectedReleases.VERSION)),
         "install",
         "'install' requires the field 'program', and must use {version}");
     for (String name : declaredCommands.keySet()) {

@@ -9,7 +9,7 @@ import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.host.ShellWords;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
-import dev.labrys.history.record.Milestone;
+import dev.labrys.history.record.ServerMilestone;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -75,7 +75,7 @@ record ServerFields(
     @Doc(
             "[Finds the leader](line-protocol.md#leaders-without-status) of a server without"
                 + " `status`, by one of `url`, `run` and `log`. Patterns are regular expressions.")
-        Optional<Leader> leader,
+        Optional<LeaderFields> leader,
     @Doc("Prints the version for reports on its first line.") @Placeholders(Scope.PATHS)
         Optional<Template> version,
     @Doc(
@@ -134,9 +134,10 @@ record ServerFields(
       @Doc("The node has installed another node's snapshot.") Optional<Pattern> snapshotTransfer,
       @Doc("It has compacted its log.") Optional<Pattern> compaction) {
     LogPatterns patterns() {
-      Map<Milestone, Pattern> patterns = new EnumMap<>(Milestone.class);
-      snapshotTransfer.ifPresent(pattern -> patterns.put(Milestone.SNAPSHOT_TRANSFER, pattern));
-      compaction.ifPresent(pattern -> patterns.put(Milestone.COMPACTION, pattern));
+      Map<ServerMilestone, Pattern> patterns = new EnumMap<>(ServerMilestone.class);
+      snapshotTransfer.ifPresent(
+          pattern -> patterns.put(ServerMilestone.SNAPSHOT_TRANSFER, pattern));
+      compaction.ifPresent(pattern -> patterns.put(ServerMilestone.COMPACTION, pattern));
       return new LogPatterns(patterns);
     }
   }
@@ -225,7 +226,7 @@ record ServerFields(
   }
 
   boolean logsGroups() {
-    return leader.flatMap(Leader::group).isPresent();
+    return leader.flatMap(LeaderFields::group).isPresent();
   }
 
   /// Returns the programs that run before the server.
@@ -237,7 +238,11 @@ record ServerFields(
   Stream<Template> nodeTemplates() {
     return Stream.concat(
         commands(),
-        Stream.of(start, firstNode.arguments(), otherNodes.arguments(), leader.flatMap(Leader::run))
+        Stream.of(
+                start,
+                firstNode.arguments(),
+                otherNodes.arguments(),
+                leader.flatMap(LeaderFields::run))
             .flatMap(Optional::stream));
   }
 }

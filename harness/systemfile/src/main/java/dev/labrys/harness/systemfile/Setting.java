@@ -128,7 +128,8 @@ public record Setting(
         && (!choices.isEmpty()
             || switch (type) {
               case BOOLEAN, INTEGER, PER_NODE, DURATION, WORD -> true;
-              case VERSION -> Releases.isNumber(value) || value.equals(Releases.INSTALLED);
+              case VERSION ->
+                  SelectedReleases.isNumber(value) || value.equals(SelectedReleases.INSTALLED);
               case ARGUMENTS, FILE, TEXT -> false;
             });
   }

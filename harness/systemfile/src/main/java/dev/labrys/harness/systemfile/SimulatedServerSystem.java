@@ -13,7 +13,7 @@ import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.UserCache;
 import dev.labrys.cluster.keyvalue.line.Dialer;
 import dev.labrys.cluster.keyvalue.line.SocketDialer;
-import dev.labrys.harness.systemfile.access.StartProbe;
+import dev.labrys.harness.systemfile.access.StartupFailureDiagnoser;
 import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.node.AdapterException;
@@ -25,8 +25,8 @@ import dev.labrys.simulator.api.NotSimulatedException;
 import dev.labrys.simulator.jvm.JavaCommand;
 import dev.labrys.simulator.jvm.JvmProcess;
 import dev.labrys.simulator.jvm.JvmRuntime;
-import dev.labrys.simulator.linux.Installation;
-import dev.labrys.simulator.os.file.Durability;
+import dev.labrys.simulator.linux.SharedMachineConfig;
+import dev.labrys.simulator.os.file.PowerLossPolicy;
 import dev.labrys.simulator.os.file.Volume;
 import dev.labrys.simulator.protocol.ChildPool;
 import dev.labrys.simulator.server.BinaryProcess;
@@ -85,7 +85,7 @@ record SimulatedServerSystem(
   /// @param jvms the child processes, if the servers run on the patched JDK
   /// @param gaps the gaps in the model with which the system starts
   record Traits(
-      Installation installation,
+      SharedMachineConfig installation,
       Optional<ChildPool> jvms,
       Set<Feature> features,
       Set<String> gaps,
@@ -178,7 +178,7 @@ record SimulatedServerSystem(
             .map(program -> program.resolveSibling(""))
             .collect(Collectors.toSet());
     // The order of the user's PATH decides which of two programs with one name runs.
-    List<Path> order = Preparation.searchPath();
+    List<Path> order = PreparationFields.searchPath();
     String path =
         Stream.concat(
                 folders.stream()
@@ -196,7 +196,8 @@ record SimulatedServerSystem(
     }
     return new ServerProcess.Platform(
         traits().installation,
-        Durability.valueOf(chosen.options().text(FILE_SYSTEM_SETTING).toUpperCase(Locale.ROOT)),
+        PowerLossPolicy.valueOf(
+            chosen.options().text(FILE_SYSTEM_SETTING).toUpperCase(Locale.ROOT)),
         environment,
         system.file().simulation().simulatedFiles().entrySet().stream()
             .collect(
@@ -213,7 +214,7 @@ record SimulatedServerSystem(
   }
 
   private Traits binaryTraits() throws IOException {
-    Path _ = Stub.folder(system.name());
+    Path _ = SyscallStub.folder(system.name());
     List<Path> programs = launcher.programs();
     return shared.traits.get(
         List.of(system.file().path(), build(), programs),
@@ -252,7 +253,10 @@ record SimulatedServerSystem(
             .filter(setting -> setting.values().size() > 1)
             .map(VariedSetting::name)
             .collect(Collectors.toSet());
-    return chosen.options().without(Fixes.SETTING).filter((name, _) -> !drawn.contains(name));
+    return chosen
+        .options()
+        .without(EnabledFixes.SETTING)
+        .filter((name, _) -> !drawn.contains(name));
   }
 
   private Path build() throws IOException {
@@ -281,14 +285,17 @@ record SimulatedServerSystem(
     SequencedMap<Path, Path> mounts = new LinkedHashMap<>();
     mounts.put(Path.of("/labrys-build"), build());
     mounts.put(Path.of("/labrys-cache"), UserCache.folder());
-    Installation installation =
-        new Installation(
-            () -> Stub.folder(system.name()), mounts, system.file().simulation().refusedCalls());
+    SharedMachineConfig installation =
+        new SharedMachineConfig(
+            () -> SyscallStub.folder(system.name()),
+            mounts,
+            system.file().simulation().refusedCalls());
     Set<Feature> features = EnumSet.of(Feature.PROCESS, Feature.UNORDERED);
     Traits found =
         new Traits(installation, jvms, EnumSet.copyOf(features), new HashSet<>(), version);
-    StartProbe probe =
-        new StartProbe(system.name(), jvms.isPresent() ? "java-servers.md" : "binaries.md");
+    StartupFailureDiagnoser probe =
+        new StartupFailureDiagnoser(
+            system.name(), jvms.isPresent() ? "java-servers.md" : "binaries.md");
     SimulatedServerSystem provisional =
         new SimulatedServerSystem(
             system,

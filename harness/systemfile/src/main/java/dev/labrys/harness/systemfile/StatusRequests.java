@@ -45,7 +45,7 @@ final class StatusRequests {
 
   private final SystemFile file;
   private final SystemSettings system;
-  private final Endpoints endpoints;
+  private final NodeEndpoints endpoints;
   private final Supplier<Optional<ClientFactory>> clients;
   private final Function<NodeId, Map<String, List<String>>> placeholders;
 
@@ -66,7 +66,7 @@ final class StatusRequests {
   StatusRequests(
       SystemFile file,
       SystemSettings system,
-      Endpoints endpoints,
+      NodeEndpoints endpoints,
       Supplier<Optional<ClientFactory>> clients,
       Function<NodeId, Map<String, List<String>>> placeholders) {
     this.file = file;

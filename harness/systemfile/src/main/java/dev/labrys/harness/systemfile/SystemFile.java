@@ -3,17 +3,17 @@ package dev.labrys.harness.systemfile;
 import static dev.labrys.cluster.config.InvalidFieldException.require;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.ProgramFactory;
 import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.cluster.config.Default;
 import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.sql.SqlMapping;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
+import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Topology;
 import dev.labrys.simulator.api.SimulatedSystem;
@@ -101,7 +101,7 @@ record SystemFile(
     @Doc(
             "A Java file with [your own workloads, client or faults](../how-to/own-test.md),"
                 + " relative to this file. Runs and hunts then use its workloads by default.")
-        Optional<JavaCode> java,
+        Optional<UserJavaCode> java,
     @Doc("The default of `run --faults`. Impossible ones are skipped.")
         @Default(SystemUnderTest.DEFAULT_FAULTS)
         String faults,
@@ -109,7 +109,7 @@ record SystemFile(
             "[Invariants](checks.md#waiving-an-invariant) that don't apply to this design, such"
                 + " as `commitment`. Every summary lists them.")
         List<String> waivedInvariants,
-    Preparation preparation,
+    PreparationFields preparation,
     ServerFields server,
     ClientFields clients,
     OperatorFields operator,
@@ -189,17 +189,17 @@ record SystemFile(
 
   /// Returns the declared settings, and those that other fields imply.
   DeclaredSettings allSettings() {
-    DeclaredSettings all = isPatchable() ? settings.with(Fixes.DECLARATION) : settings;
+    DeclaredSettings all = isPatchable() ? settings.with(EnabledFixes.DECLARATION) : settings;
     return simulatesServers()
         ? all.with(Setting.of(SimulatedSystem.FILE_SYSTEM_SETTING, "ext4", "ext4", "posix"))
         : all;
   }
 
   /// Returns the operations that are listed, or else those that the client implies.
-  Operations operations() {
+  SupportedOperations operations() {
     List<String> implied =
         clients.sql().isPresent() ? SqlMapping.MODELS : clients.http().operations();
-    return Operations.of(listedOperations.isEmpty() ? implied : listedOperations);
+    return SupportedOperations.of(listedOperations.isEmpty() ? implied : listedOperations);
   }
 
   /// Returns the Maven coordinates of the libraries, including a JDBC driver.
@@ -282,14 +282,17 @@ record SystemFile(
     return bugs().stream().anyMatch(BugFolder::hasFix) && buildUses(Builds.PATCHES);
   }
 
-  /// Returns the value of [Fixes#SETTING] in the form that nodes get; empty if the settings select
-  /// the library without patches.
+  /// Returns the value of [EnabledFixes#SETTING] in the form that nodes get; empty if the settings
+  /// select the library without patches.
   Optional<String> fixesForNodes(Settings settings) {
     if (!isPatchable()) {
       return Optional.empty();
     }
-    return Optional.ofNullable(settings.values().get(Fixes.SETTING))
-        .map(text -> text.equals(Fixes.WATCHED) ? text : Fixes.of(settings, bugs()).toString());
+    return Optional.ofNullable(settings.values().get(EnabledFixes.SETTING))
+        .map(text ->
+            text.equals(EnabledFixes.WATCHED)
+                ? text
+                : EnabledFixes.of(settings, bugs()).toString());
   }
 
   /// Returns this file as it applies to a node's role.

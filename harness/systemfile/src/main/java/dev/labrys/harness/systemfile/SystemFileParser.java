@@ -15,7 +15,7 @@ import dev.labrys.harness.systemfile.OperatorFields.DeclaredCommand;
 import dev.labrys.harness.systemfile.OperatorFields.DeclaredTask;
 import dev.labrys.harness.systemfile.OperatorFields.Procedure;
 import dev.labrys.harness.systemfile.OperatorFields.RoleName;
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
+import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.simulator.api.SimulatedSystem;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ final class SystemFileParser {
     if (fields.has("program")
         || fields.has("image")
         || Roles.expand(fields).values().stream().anyMatch(role -> role.has("image"))) {
-      settings = Releases.declare(settings);
+      settings = SelectedReleases.declare(settings);
     }
     return fields.has("coverage")
         ? settings.with(Setting.of(SimulatedSystem.COVERAGE_SETTING, "false"))
@@ -100,7 +100,7 @@ final class SystemFileParser {
         .parsing(SettingValues.class, yaml -> SettingValues.parse(yaml, settings))
         .parsing(Settings.class, settings::parseValues)
         .parsing(Integer.class, yaml -> YamlFields.integer(yaml, 1, MAX_CLUSTER_SIZE))
-        .parsing(Control.Expectation.class, Control.Expectation::parse)
+        .parsing(ControlExperiment.Expectation.class, ControlExperiment.Expectation::parse)
         .parsingField(
             HuntFields.Rule.class,
             (yaml, field) -> HuntFields.Rule.parse(field.innermostClass(), yaml, settings))
@@ -134,11 +134,12 @@ final class SystemFileParser {
         .parsing(ElectionTimeout.class, yaml -> ElectionTimeout.parse(yaml, settings))
         .parsing(Roles.Quorum.class, Roles.Quorum::parse)
         .parsing(
-            JavaCode.class, yaml -> JavaCode.parse(YamlFields.text(yaml), path.resolveSibling("")))
+            UserJavaCode.class,
+            yaml -> UserJavaCode.parse(YamlFields.text(yaml), path.resolveSibling("")))
         .parsing(AdapterFunctions.class, AdapterFunctions::parse)
         .parsing(ComposeSpec.class, yaml -> ComposeSpec.parse(yaml, path))
-        .parsing(Leader.Url.class, Leader.Url::parse)
-        .parsing(Leader.Regex.class, yaml -> Leader.Regex.parse(yaml, templates))
+        .parsing(LeaderFields.Url.class, LeaderFields.Url::parse)
+        .parsing(LeaderFields.Regex.class, yaml -> LeaderFields.Regex.parse(yaml, templates))
         .parsing(HttpMapping.class, yaml -> HttpMapping.parse(yaml, templates.settings()))
         .parsing(
             ClientFields.Arguments.class, yaml -> ClientFields.Arguments.parse(yaml, templates))

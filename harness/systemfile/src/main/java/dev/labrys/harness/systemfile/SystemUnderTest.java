@@ -5,18 +5,18 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.LogPatterns;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.credentials.Credentials;
-import dev.labrys.cluster.membership.Rejoins;
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
+import dev.labrys.cluster.membership.MemberRejoins;
+import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Tolerance;
@@ -66,7 +66,7 @@ public record SystemUnderTest(SystemFile file, HuntFields hunts, Optional<LabTre
   }
 
   public String defaultWorkload() {
-    Operations operations = file.operations();
+    SupportedOperations operations = file.operations();
     return file.workload()
         .orElseGet(() ->
             operations.hasKeyValue()
@@ -106,7 +106,7 @@ public record SystemUnderTest(SystemFile file, HuntFields hunts, Optional<LabTre
     return file.waivedInvariants();
   }
 
-  public List<Control> controls() {
+  public List<ControlExperiment> controls() {
     return hunts.verify();
   }
 
@@ -125,7 +125,7 @@ public record SystemUnderTest(SystemFile file, HuntFields hunts, Optional<LabTre
   public Settings resolve(Settings chosen) {
     Settings all = settings().resolve(lab.map(tree -> tree.resolve(chosen)).orElse(chosen));
     if (isPatchable()) {
-      Fixes _ = Fixes.of(all, bugs());
+      EnabledFixes _ = EnabledFixes.of(all, bugs());
     }
     file.clients().sql().ifPresent(sql -> sql.check(all));
     return file.factory().map(factory -> factory.resolve(all)).orElse(all);
@@ -136,7 +136,7 @@ public record SystemUnderTest(SystemFile file, HuntFields hunts, Optional<LabTre
     return file.bugs();
   }
 
-  /// Returns whether the system has the setting of [Fixes].
+  /// Returns whether the system has the setting of [EnabledFixes].
   public boolean isPatchable() {
     return file.isPatchable();
   }
@@ -150,7 +150,7 @@ public record SystemUnderTest(SystemFile file, HuntFields hunts, Optional<LabTre
   /// or become part of a command, so it is safe only if the system file has it.
   public boolean isTrusted(String setting, String value) {
     return settings().find(setting).filter(declared -> declared.isSafe(value)).isPresent()
-        || (setting.equals(Fixes.SETTING) && isPatchable())
+        || (setting.equals(EnabledFixes.SETTING) && isPatchable())
         || controls().stream()
             .anyMatch(control -> value.equals(control.settings().values().get(setting)))
         || Stream.concat(hunts.vary().all().stream(), hunts.varyInSimulation().all().stream())
@@ -159,14 +159,14 @@ public record SystemUnderTest(SystemFile file, HuntFields hunts, Optional<LabTre
 
   /// Returns the operations that clients can use. A built-in system can confine only get, put and
   /// compare-and-set to a key prefix.
-  public Operations operations(Deployment deployment) {
+  public SupportedOperations operations(Deployment deployment) {
     return file.driver() == SystemFile.DriverName.BUILT_IN && deployment == Deployment.RUNNING
-        ? Operations.KEY_VALUE
+        ? SupportedOperations.KEY_VALUE
         : file.operations();
   }
 
   /// Returns the Java file that the system file names.
-  public Optional<JavaCode> java() {
+  public Optional<UserJavaCode> java() {
     return file.java();
   }
 
@@ -293,7 +293,7 @@ public record SystemUnderTest(SystemFile file, HuntFields hunts, Optional<LabTre
     return file.clients().rejoin().isPresent()
         || file.factory()
             .filter(factory ->
-                Rejoins.areNeeded(factory.program(chosen.with(resolve(chosen.options())))))
+                MemberRejoins.areNeeded(factory.program(chosen.with(resolve(chosen.options())))))
             .isPresent();
   }
 
@@ -307,7 +307,7 @@ public record SystemUnderTest(SystemFile file, HuntFields hunts, Optional<LabTre
 
   /// Returns the release to which the nodes can change, if the settings select one.
   public Optional<Release> targetRelease(Settings chosen) {
-    return new Releases(resolve(chosen)).target();
+    return new SelectedReleases(resolve(chosen)).target();
   }
 
   /// Returns the numbers of nodes that hunts draw from; empty if any number is supported.

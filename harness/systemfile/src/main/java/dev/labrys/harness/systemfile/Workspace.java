@@ -87,7 +87,7 @@ public final class Workspace implements AutoCloseable {
     if (!image.isEmpty()
         && !image.contains("{version}")
         && file.operator().program().isPresent()
-        && chosen.options().has(Releases.VERSION)) {
+        && chosen.options().has(SelectedReleases.VERSION)) {
       throw new InvalidInputException(
           "the image %s determines the version: omit the setting 'version'".formatted(image));
     }
@@ -100,7 +100,7 @@ public final class Workspace implements AutoCloseable {
   public ImageRecipe image(
       SystemUnderTest system, SystemSettings chosen, NodeId node, Optional<Release> release) {
     Settings settings = resolve(system, chosen.options());
-    Releases releases = new Releases(settings);
+    SelectedReleases releases = new SelectedReleases(settings);
     String image = imageName(system.file().of(node), chosen);
     return system
         .file()
@@ -144,7 +144,8 @@ public final class Workspace implements AutoCloseable {
   public Optional<String> version(SystemUnderTest system, Settings chosen) {
     SystemFile file = system.file();
     Map<String, List<String>> values = Template.values(system.resolve(chosen));
-    String patches = chosen.has(Fixes.SETTING) ? " with fixes=" + chosen.text(Fixes.SETTING) : "";
+    String patches =
+        chosen.has(EnabledFixes.SETTING) ? " with fixes=" + chosen.text(EnabledFixes.SETTING) : "";
     if (file.preparation().library().isPresent()) {
       return Optional.of(
           file.preparation().library().get().describe(values, builds::revision) + patches);

@@ -9,7 +9,7 @@ import dev.labrys.history.Seed;
 import dev.labrys.history.record.FaultPhase;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.Incident;
+import dev.labrys.nemesis.FaultIncident;
 import dev.labrys.nemesis.Nemesis;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.proxy.EmbeddedProxies;
@@ -34,7 +34,7 @@ final class NemesisDriver implements AutoCloseable {
   private final RealTimeline timeline;
 
   private final Nemesis nemesis;
-  private final ConcurrentLinkedQueue<Incident> incidents = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<FaultIncident> incidents = new ConcurrentLinkedQueue<>();
   private final ConcurrentLinkedQueue<Throwable> bugs = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean isPlanOver = new AtomicBoolean();
 
@@ -103,7 +103,10 @@ final class NemesisDriver implements AutoCloseable {
 
   /// Returns the details of all faults that have reached `phase`.
   List<String> details(FaultPhase phase) {
-    return incidents.stream().filter(each -> each.phase() == phase).map(Incident::detail).toList();
+    return incidents.stream()
+        .filter(each -> each.phase() == phase)
+        .map(FaultIncident::detail)
+        .toList();
   }
 
   /// Returns the first fault, with its targets.
@@ -132,7 +135,7 @@ final class NemesisDriver implements AutoCloseable {
   private Set<Long> entries(FaultPhase phase) {
     return incidents.stream()
         .filter(each -> each.phase() == phase && !each.fault().isEvent())
-        .map(Incident::entry)
+        .map(FaultIncident::entry)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -8,7 +8,7 @@ import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Node;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.NodeDevices;
-import dev.labrys.simulator.jvm.Boot;
+import dev.labrys.simulator.jvm.JvmBootParameters;
 import dev.labrys.simulator.os.Clock;
 import dev.labrys.simulator.os.Devices;
 import java.nio.ByteBuffer;
@@ -39,7 +39,7 @@ final class HostedNode implements Node, Hardware {
   private final Map<String, Long> reportedNanos = new HashMap<>();
   private final List<String> blocks = new ArrayList<>();
   private final NodeDevices devices =
-      new NodeDevices(this::emit, events -> emit(new Output.Append(Boot.EVENTS, events)));
+      new NodeDevices(this::emit, events -> emit(new Output.Append(JvmBootParameters.EVENTS, events)));
   private Consumer<Output> outputs;
   private Machine machine;
   private List<Integer> ports = List.of();
@@ -93,16 +93,16 @@ final class HostedNode implements Node, Hardware {
     List<Integer> listening = machine.network.listeningPorts();
     if (!listening.equals(ports)) {
       ports = listening;
-      outputs.accept(new Output.Append(Boot.PORTS, Boot.encodePorts(ports)));
+      outputs.accept(new Output.Append(JvmBootParameters.PORTS, JvmBootParameters.encodePorts(ports)));
     }
     if (timerNanos != machine.scheduler.nextNanos()) {
       timerNanos = machine.scheduler.nextNanos();
-      outputs.accept(new Output.SetTimer(Boot.TIMER, timerNanos - nowNanos));
+      outputs.accept(new Output.SetTimer(JvmBootParameters.TIMER, timerNanos - nowNanos));
     }
   }
 
   private void boot(Input.Start start, long nowNanos) {
-    Boot boot = Boot.fromSettings(start.settings());
+    JvmBootParameters boot = JvmBootParameters.fromSettings(start.settings());
     originNanos = boot.originNanos();
     // The previous process may have run ahead, and clocks must not go back.
     machine =
@@ -147,7 +147,7 @@ final class HostedNode implements Node, Hardware {
 
   @Override
   public void refused(String message) {
-    outputs.accept(new Output.Append(Boot.REFUSALS, message.getBytes(StandardCharsets.UTF_8)));
+    outputs.accept(new Output.Append(JvmBootParameters.REFUSALS, message.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Override
@@ -172,7 +172,7 @@ final class HostedNode implements Node, Hardware {
 
   @Override
   public void exit(int code) {
-    outputs.accept(new Output.Append(Boot.EXIT_CODE, new byte[] {(byte) code}));
+    outputs.accept(new Output.Append(JvmBootParameters.EXIT_CODE, new byte[] {(byte) code}));
   }
 
   @Override

@@ -3,7 +3,7 @@ package dev.labrys.raft.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Action;
-import dev.labrys.cluster.Operations;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
 import dev.labrys.raft.mutant.RaftSetup;
@@ -37,7 +37,8 @@ final class DeterminismTest {
 
       simulation.start();
       keepWriting(
-          simulation, new SimClient(simulation, raft, Operations.KEY_VALUE, 1, false, SECOND));
+          simulation,
+          new SimClient(simulation, raft, SupportedOperations.KEY_VALUE, 1, false, SECOND));
       for (SimNode node : simulation.nodes()) {
         simulation.run(SECOND);
         node.losePower();

@@ -1,6 +1,6 @@
 package dev.labrys.cluster.keyvalue.http;
 
-import dev.labrys.cluster.Operations;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import java.util.ArrayList;
@@ -178,7 +178,9 @@ public final class HttpMapping {
     return calls.keySet().stream()
         .filter(name -> name.equals(GET) || name.contains("."))
         .map(name ->
-            name.equals(GET) ? Operations.KEY_VALUE_NAME : name.substring(0, name.indexOf('.')))
+            name.equals(GET)
+                ? SupportedOperations.KEY_VALUE_NAME
+                : name.substring(0, name.indexOf('.')))
         .distinct()
         .toList();
   }

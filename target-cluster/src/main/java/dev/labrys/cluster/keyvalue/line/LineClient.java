@@ -2,11 +2,11 @@ package dev.labrys.cluster.keyvalue.line;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
-import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.cluster.keyvalue.KeyValueClient;
 import dev.labrys.cluster.keyvalue.MalformedReplyException;
-import dev.labrys.cluster.keyvalue.OwnRequest;
+import dev.labrys.cluster.keyvalue.NativeModelRequest;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import java.io.IOException;
@@ -18,11 +18,11 @@ public final class LineClient implements Client {
   private final LineStore store;
   private final KeyValueClient keyValue;
   private final String prefix;
-  private final Operations operations;
+  private final SupportedOperations operations;
 
   /// @param store closed with the client
   /// @param prefix the prefix of all keys
-  public LineClient(LineStore store, String prefix, Operations operations) {
+  public LineClient(LineStore store, String prefix, SupportedOperations operations) {
     this.store = store;
     this.keyValue = new KeyValueClient(store, prefix);
     this.prefix = prefix;
@@ -35,14 +35,14 @@ public final class LineClient implements Client {
       return keyValue.invoke(action, timeout);
     }
     try {
-      return Reply.of(Outcome.ok(send(new OwnRequest(action, prefix), timeout)))
+      return Reply.of(Outcome.ok(send(new NativeModelRequest(action, prefix), timeout)))
           .from(store.currentNode());
     } catch (IOException e) {
       return KeyValueClient.replyTo(e).from(store.currentNode());
     }
   }
 
-  private Value send(OwnRequest request, Duration timeout) throws IOException {
+  private Value send(NativeModelRequest request, Duration timeout) throws IOException {
     String reply = store.send(request.text(), timeout);
     return request
         .result(reply)

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Client;
-import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.keyvalue.KeyValueClient;
 import dev.labrys.cluster.keyvalue.NotDoneException;
@@ -221,7 +221,7 @@ final class LineStoreTest {
             Value.of(1),
             Value.sequence(Value.sequence(step, Value.of(4), Value.nil())));
     Action read = new Action("register", "read", Value.of(2), Value.nil());
-    Operations operations = Operations.of(List.of("key-value", "list-append"));
+    SupportedOperations operations = SupportedOperations.of(List.of("key-value", "list-append"));
     try (Client client = new LineClient(store(Client.Routing.OWN_NODE), "p/", operations)) {
       assertThat(Stream.of(own, own, own, own, own, read).map(each -> client.invoke(each, LONG)))
           .extracting(Reply::outcome, Reply::form)

@@ -11,7 +11,7 @@ import dev.labrys.harness.engine.spec.KnownFindings;
 import dev.labrys.harness.engine.spec.ReleaseBug;
 import dev.labrys.harness.search.campaign.Triage;
 import dev.labrys.harness.systemfile.BugFolder;
-import dev.labrys.harness.systemfile.Fixes;
+import dev.labrys.harness.systemfile.EnabledFixes;
 import dev.labrys.harness.systemfile.Systems;
 import dev.labrys.history.record.RunEvents;
 import java.io.IOException;
@@ -54,7 +54,7 @@ record BugCase(
         bug.system(),
         bug.name(),
         Settings.NONE
-            .with(Fixes.SETTING, Fixes.ALL_BUT + bug.name())
+            .with(EnabledFixes.SETTING, EnabledFixes.ALL_BUT + bug.name())
             .with(
                 Systems.named(bug.system()).resolve(Settings.NONE).has("library")
                     ? "library"
@@ -72,7 +72,7 @@ record BugCase(
         bug.name(),
         // Not all old releases of the Java servers have published sources.
         Systems.named(bug.system()).isPatchable() && !bug.settings().has("version")
-            ? bug.settings().with(Fixes.SETTING, Fixes.ALL)
+            ? bug.settings().with(EnabledFixes.SETTING, EnabledFixes.ALL)
             : bug.settings(),
         false,
         bug.symptoms(),
@@ -94,7 +94,9 @@ record BugCase(
 
   /// Returns the cluster whose runs this case can share with others.
   ClusterPlan sharedCluster() {
-    return hasProbe() ? cluster().with(3, settings.with(Fixes.SETTING, Fixes.WATCHED)) : cluster();
+    return hasProbe()
+        ? cluster().with(3, settings.with(EnabledFixes.SETTING, EnabledFixes.WATCHED))
+        : cluster();
   }
 
   /// Returns whether a violation is attributed to this bug or, without a probe, has its symptoms.

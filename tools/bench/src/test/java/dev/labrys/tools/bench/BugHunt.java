@@ -7,7 +7,7 @@ import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.KnownFindings;
 import dev.labrys.harness.search.campaign.Triage;
-import dev.labrys.harness.search.scenario.Swarm;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.node.Observer;
@@ -58,21 +58,21 @@ final class BugHunt implements Observer {
 
   List<BugResult> perform(long seed, int seconds) throws IOException {
     // This builds the system, which is not measured.
-    Swarm shared = swarm(cases.getFirst().sharedCluster());
-    Map<BugCase, Swarm> pending = new LinkedHashMap<>();
+    ScenarioSwarm shared = swarm(cases.getFirst().sharedCluster());
+    Map<BugCase, ScenarioSwarm> pending = new LinkedHashMap<>();
     Map<BugCase, BugResult> results = new LinkedHashMap<>();
     for (BugCase each : cases) {
       pending.put(each, swarm(each.cluster()));
       results.put(each, new BugResult(each.id(), seed, BugResult.NEVER, BugResult.NEVER, 0, 0));
     }
-    Iterator<Swarm.Slot> slots = shared.slots(new Seed(seed)).iterator();
+    Iterator<ScenarioSwarm.Slot> slots = shared.slots(new Seed(seed)).iterator();
     lastSeconds = cpuSeconds();
     try (HuntRuns runs = new HuntRuns(drivers, shared)) {
       while (!pending.isEmpty()) {
-        Swarm.Slot slot = slots.next();
+        ScenarioSwarm.Slot slot = slots.next();
         Optional<Outcome> common =
             pending.size() > 1 ? Optional.of(run(runs, shared, slot)) : Optional.empty();
-        for (Map.Entry<BugCase, Swarm> entry : pending.entrySet()) {
+        for (Map.Entry<BugCase, ScenarioSwarm> entry : pending.entrySet()) {
           BugCase each = entry.getKey();
           boolean differs =
               common.isEmpty() || (each.hasProbe() && common.get().reached().contains(each.name()));
@@ -93,11 +93,12 @@ final class BugHunt implements Observer {
     return List.copyOf(results.values());
   }
 
-  private Swarm swarm(ClusterPlan cluster) throws IOException {
-    return Swarm.of(cluster, OptionalInt.empty(), KnownFindings.NONE, drivers);
+  private ScenarioSwarm swarm(ClusterPlan cluster) throws IOException {
+    return ScenarioSwarm.of(cluster, OptionalInt.empty(), KnownFindings.NONE, drivers);
   }
 
-  private Outcome run(HuntRuns runs, Swarm swarm, Swarm.Slot slot) throws IOException {
+  private Outcome run(HuntRuns runs, ScenarioSwarm swarm, ScenarioSwarm.Slot slot)
+      throws IOException {
     double start = lastSeconds;
     Experiment experiment = swarm.draw(slot);
     reachedNanos.clear();
@@ -111,7 +112,7 @@ final class BugHunt implements Observer {
   }
 
   private Set<BugCase> detectedBy(
-      Swarm.Slot slot, RunResult runResult, Experiment experiment, Triage triage)
+      ScenarioSwarm.Slot slot, RunResult runResult, Experiment experiment, Triage triage)
       throws IOException {
     if (runResult.adapterFailure().isPresent()) {
       throw new IOException(runResult.adapterFailure().get());

@@ -11,9 +11,9 @@ import dev.labrys.harness.engine.SimulatedRun;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.engine.spec.KnownFindings;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.harness.search.scenario.Swarm;
-import dev.labrys.harness.systemfile.Fixes;
+import dev.labrys.harness.systemfile.EnabledFixes;
 import dev.labrys.harness.systemfile.Systems;
 import dev.labrys.history.record.node.Observer;
 import dev.labrys.sdk.node.Output;
@@ -116,7 +116,7 @@ final class BugsRunTest {
   void runIsTheSameWithoutTheFixesThatItDoesNotAskFor() throws IOException {
     try (Drivers drivers = new Drivers()) {
       Set<String> asked = new HashSet<>();
-      List<Long> steps = stepsOfFewVoters(Fixes.WATCHED, asked, drivers);
+      List<Long> steps = stepsOfFewVoters(EnabledFixes.WATCHED, asked, drivers);
 
       assertThat(asked).isNotEmpty().hasSizeLessThan(Systems.named("etcd-raft").bugs().size());
       assertThat(stepsOfFewVoters(String.join("+", asked), new HashSet<>(), drivers))
@@ -129,8 +129,9 @@ final class BugsRunTest {
       throws IOException {
     ClusterPlan cluster =
         new ClusterPlan(
-            "etcd-raft", Deployment.SIMULATION, 3, Settings.NONE.with(Fixes.SETTING, fixes));
-    Swarm swarm = Swarm.of(cluster, OptionalInt.empty(), KnownFindings.NONE, drivers);
+            "etcd-raft", Deployment.SIMULATION, 3, Settings.NONE.with(EnabledFixes.SETTING, fixes));
+    ScenarioSwarm swarm =
+        ScenarioSwarm.of(cluster, OptionalInt.empty(), KnownFindings.NONE, drivers);
     List<Long> steps = new ArrayList<>();
     Observer observer =
         new Observer() {

@@ -5,7 +5,7 @@ import dev.labrys.checker.model.Model;
 import dev.labrys.checker.model.Models;
 import dev.labrys.history.History;
 import dev.labrys.history.io.HistoryReader;
-import dev.labrys.history.io.Keys;
+import dev.labrys.history.io.KeyLocation;
 import dev.labrys.history.io.ReadOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -37,7 +37,7 @@ final class Corpus {
   /// @param name the name of the file without its directory
   /// @param group the group for totals: histories of the same model from the same source
   /// @param keys where to find each operation's key
-  record Entry(String name, String group, Model<?> model, Keys keys, Status expected) {}
+  record Entry(String name, String group, Model<?> model, KeyLocation keys, Status expected) {}
 
   private Corpus(List<Entry> entries, Map<String, byte[]> files) {
     this.entries = entries;
@@ -153,7 +153,8 @@ final class Corpus {
           case "kv-string(get/put/append)" -> "kv-string";
           default -> model;
         };
-    Keys keys = model.equals("kv") || model.equals("kv-append") ? Keys.TUPLE : Keys.FIELD;
+    KeyLocation keys =
+        model.equals("kv") || model.equals("kv-append") ? KeyLocation.TUPLE : KeyLocation.FIELD;
     Status status =
         switch (expected) {
           case "valid" -> Status.VALID;

@@ -9,7 +9,7 @@ import dev.labrys.harness.search.campaign.RunId;
 import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.campaign.Triage;
 import dev.labrys.harness.search.campaign.Worker;
-import dev.labrys.harness.search.scenario.Swarm;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.history.record.node.Observer;
 import dev.labrys.sdk.node.Output;
 import java.io.IOException;
@@ -21,7 +21,7 @@ final class HuntRuns implements AutoCloseable {
   private final RunExecutor executor;
   private final Worker worker;
 
-  HuntRuns(Drivers drivers, Swarm swarm) {
+  HuntRuns(Drivers drivers, ScenarioSwarm swarm) {
     executor = new RunExecutor(Path.of("runs"), drivers, swarm.cluster());
     worker = executor.worker();
   }
@@ -31,7 +31,7 @@ final class HuntRuns implements AutoCloseable {
   }
 
   /// Returns empty if the worker has found no violation. `observer` then gets only the probes.
-  Optional<RunResult> perform(Swarm.Slot slot, Experiment experiment, Observer observer)
+  Optional<RunResult> perform(ScenarioSwarm.Slot slot, Experiment experiment, Observer observer)
       throws IOException {
     RunId run = new RunId(slot.number(), slot.scenario().name(), false);
     Optional<Worker.Reply> clean =

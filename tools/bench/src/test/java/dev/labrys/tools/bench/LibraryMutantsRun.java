@@ -7,7 +7,7 @@ import dev.labrys.harness.engine.Drivers;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.KnownFindings;
-import dev.labrys.harness.search.scenario.Swarm;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.node.Observer;
 import dev.labrys.sdk.node.Output;
@@ -104,14 +104,15 @@ final class LibraryMutantsRun implements Callable<Integer> {
     ClusterPlan cluster =
         new ClusterPlan(
             file.toString(), Deployment.SIMULATION, 3, Settings.NONE.with("mutant", id));
-    Swarm swarm = Swarm.of(cluster, OptionalInt.empty(), KnownFindings.NONE, drivers);
-    Iterator<Swarm.Slot> slots = swarm.slots(new Seed(1)).iterator();
+    ScenarioSwarm swarm =
+        ScenarioSwarm.of(cluster, OptionalInt.empty(), KnownFindings.NONE, drivers);
+    Iterator<ScenarioSwarm.Slot> slots = swarm.slots(new Seed(1)).iterator();
     ProbeObserver probe = new ProbeObserver();
     double start = BugHunt.cpuSeconds();
     double reached = BugResult.NEVER;
     try (HuntRuns runs = new HuntRuns(drivers, swarm)) {
       while (true) {
-        Swarm.Slot slot = slots.next();
+        ScenarioSwarm.Slot slot = slots.next();
         Optional<RunResult> runResult = runs.perform(slot, swarm.draw(slot), probe);
         double spent = BugHunt.cpuSeconds() - start;
         // A node that hangs never delivers its probe.

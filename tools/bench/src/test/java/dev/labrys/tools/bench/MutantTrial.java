@@ -11,7 +11,7 @@ import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.PlannedRun;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Tally;
-import dev.labrys.harness.search.scenario.Swarm;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.history.Seed;
 import dev.labrys.raft.mutant.Mutant;
 import java.io.IOException;
@@ -53,8 +53,8 @@ record MutantTrial(Mutant mutant, List<Result> hunts) {
       throws IOException, InterruptedException {
     ClusterPlan mutated = cluster.with(cluster.nodes(), Settings.of("mutant=" + mutant.name()));
     boolean isSimulated = cluster.deployment() == Deployment.SIMULATION;
-    Swarm swarm =
-        new Swarm(mutated, OptionalInt.empty(), Samples.DRIVERS.of(mutated).capabilities());
+    ScenarioSwarm swarm =
+        new ScenarioSwarm(mutated, OptionalInt.empty(), Samples.DRIVERS.of(mutated).capabilities());
     List<Result> results = new ArrayList<>();
     for (int number = 1; number <= repeat; number++) {
       HuntLog.Key key = log.key(cluster, mutant, time, number);

@@ -27,12 +27,12 @@ public final class AuditCheck {
 
   private final RunRecord record;
   private final RunEvents events;
-  private final ReplicaCheck replicas;
+  private final ReplicaAuditCheck replicas;
 
   private AuditCheck(RunRecord record) {
     this.record = record;
     this.events = record.events();
-    this.replicas = new ReplicaCheck(record);
+    this.replicas = new ReplicaAuditCheck(record);
   }
 
   /// Checks the audit of a run. Returns no results if the run ended before its audit, which other
@@ -45,7 +45,7 @@ public final class AuditCheck {
 
   /// Returns whether a valid run has audited each replica in some way.
   public static boolean coversAllReplicas(RunRecord record) {
-    ReplicaCheck replicas = new ReplicaCheck(record);
+    ReplicaAuditCheck replicas = new ReplicaAuditCheck(record);
     List<String> nodes = record.setup().nodes();
     return nodes.size() == 1
         || nodes.stream()
@@ -75,7 +75,7 @@ public final class AuditCheck {
               Status.INCONCLUSIVE, summary + "; the run ended before all replicas were audited"));
       return results;
     }
-    Map<ReplicaCheck.Extent, List<String>> groups =
+    Map<ReplicaAuditCheck.Extent, List<String>> groups =
         record.setup().nodes().stream()
             .collect(
                 Collectors.groupingBy(replicas::extent, LinkedHashMap::new, Collectors.toList()));
@@ -93,7 +93,7 @@ public final class AuditCheck {
         record.setup().has(Guarantee.VIRTUAL_TIME) ? Status.VACUOUS : Status.INCONCLUSIVE;
     results.add(
         result(
-            groups.keySet().stream().allMatch(ReplicaCheck.Extent::isComplete)
+            groups.keySet().stream().allMatch(ReplicaAuditCheck.Extent::isComplete)
                 ? Status.VALID
                 : incomplete,
             text.toString()));

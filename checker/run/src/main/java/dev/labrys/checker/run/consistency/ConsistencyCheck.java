@@ -42,7 +42,7 @@ public final class ConsistencyCheck {
         .ifPresent(results::add);
     CheckedHistory checked = new CheckedHistory(model, checker.name(), part, checker.check(part));
     ConsistencyCheck consistency = new ConsistencyCheck(history::contactedNode);
-    LostWrites finder = new LostWrites(record, model);
+    LostWriteFinder finder = new LostWriteFinder(record, model);
     List<LostWrite> lost =
         checked.verdict() instanceof Verdict.Valid ? List.of() : finder.inHistory();
     UnaryOperator<LostWrite> earliest = loss -> finder.atFirstRead(loss, false);
@@ -69,7 +69,7 @@ public final class ConsistencyCheck {
         model.equals("register") ? checker.checkRegisters(part) : checker.checkLists(part);
     String property = verdict.required() + " " + model;
     ConsistencyCheck consistency = new ConsistencyCheck(record.history()::contactedNode);
-    LostWrites finder = new LostWrites(record, model);
+    LostWriteFinder finder = new LostWriteFinder(record, model);
     return Stream.concat(
             finder.inHistory().stream()
                 .limit(1)

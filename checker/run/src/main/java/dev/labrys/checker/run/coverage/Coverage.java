@@ -3,9 +3,9 @@ package dev.labrys.checker.run.coverage;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
-import dev.labrys.history.record.Milestone;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
+import dev.labrys.history.record.ServerMilestone;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -28,7 +28,7 @@ public record Coverage(
     Map<String, Long> faults,
     long skippedFaults,
     Map<String, Long> situations,
-    Map<Milestone, Long> milestones) {
+    Map<ServerMilestone, Long> milestones) {
   public static final Coverage NONE = new Coverage(0, 0, 0, Map.of(), 0, Map.of(), Map.of());
 
   public static Coverage of(RunEvents events) {
@@ -60,13 +60,13 @@ public record Coverage(
             : milestones(events));
   }
 
-  private static Map<Milestone, Long> milestones(RunEvents events) {
-    Map<Milestone, Long> counts = new TreeMap<>();
+  private static Map<ServerMilestone, Long> milestones(RunEvents events) {
+    Map<ServerMilestone, Long> counts = new TreeMap<>();
     for (Entry.MilestoneLogged logged : events.entries(Entry.MilestoneLogged.class)) {
       counts.merge(logged.milestone(), logged.count(), Long::sum);
     }
     counts.put(
-        Milestone.MEMBERSHIP_CHANGE,
+        ServerMilestone.MEMBERSHIP_CHANGE,
         events.faults().stream().mapToLong(Coverage::membershipChanges).sum());
     return counts;
   }

@@ -51,12 +51,12 @@ public final class CoverageCheck {
     return record.setup().faultSource() != Setup.FaultSource.NONE
         ? List.of(
             operations.orElseGet(check::checkFailover),
-            new FaultLeaks(record)
+            new FaultLeakDetector(record)
                 .find()
                 .orElseGet(() -> new FaultCoverage(record.events()).check()))
         : List.of(
             operations
-                .or(new FaultLeaks(record)::checkLinkTest)
+                .or(new FaultLeakDetector(record)::checkLinkTest)
                 .orElseGet(() -> check.valid("; no faults were requested")));
   }
 
@@ -122,7 +122,7 @@ public final class CoverageCheck {
   }
 
   private Optional<CheckResult> checkKinds(String model) {
-    Evidence evidence = Evidence.ofOperations(model, record.history());
+    CoverageEvidence evidence = CoverageEvidence.ofOperations(model, record.history());
     return evidence.untested().stream()
         .findFirst()
         .map(kind ->
@@ -139,7 +139,9 @@ public final class CoverageCheck {
 
   private Optional<CheckResult> checkFeatures() {
     List<String> silent =
-        Evidence.ofFeatures(events).missing().stream().map(Evidence.Subject::name).toList();
+        CoverageEvidence.ofFeatures(events).missing().stream()
+            .map(CoverageEvidence.Subject::name)
+            .toList();
     return silent.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -157,7 +159,7 @@ public final class CoverageCheck {
     if (overlapping == 0) {
       return vacuous("no fault under load", "no operation overlapped a fault");
     }
-    Failovers failovers = new Failovers(events);
+    FailoverCoverage failovers = new FailoverCoverage(events);
     if (failovers.hasRivalClaims()) {
       return CheckResult.StatusOnly.anomaly(
           CHECKER,
@@ -230,7 +232,7 @@ public final class CoverageCheck {
             .filter(each -> each.isOk() && each.callTime() < endNanos)
             .count();
     String gaps =
-        Evidence.of(record, List.of(), Set.of()).missing().stream()
+        CoverageEvidence.of(record, List.of(), Set.of()).missing().stream()
             .map(subject -> "; " + subject)
             .collect(Collectors.joining());
     return new CheckResult.StatusOnly(

@@ -2,7 +2,7 @@ package dev.labrys.checker.run.crash;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.excuse.Excuses;
+import dev.labrys.checker.run.excuse.FailureExcuses;
 import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
@@ -10,7 +10,7 @@ import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.Timed;
 import dev.labrys.history.record.UnexpectedExit;
-import dev.labrys.history.record.node.Limit;
+import dev.labrys.history.record.node.RunawayLimit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Checks that no node exits, panics, logs a crash or exceeds a [Limit], unless a fault
-/// [excuses][Excuses] it.
+/// Checks that no node exits, panics, logs a crash or exceeds a [RunawayLimit], unless a fault
+/// [excuses][FailureExcuses] it.
 public final class CrashCheck {
   /// The maximum number of equal exits to report. A node that can't start exits on every attempt.
   private static final int MAX_REPORTED = 5;
@@ -41,7 +41,7 @@ public final class CrashCheck {
   private static final List<Integer> EXTERNAL_SIGNALS = List.of(129, 130, 137, 143);
 
   private final RunEvents events;
-  private final Excuses excuses;
+  private final FailureExcuses excuses;
   private final List<CheckResult> unexplained = new ArrayList<>();
 
   /// The first failure that each fault excuses.
@@ -49,7 +49,7 @@ public final class CrashCheck {
 
   private CrashCheck(RunEvents events) {
     this.events = events;
-    this.excuses = new Excuses(events);
+    this.excuses = new FailureExcuses(events);
   }
 
   /// Returns the most severe of the unexplained failures, and what was excused.
@@ -145,7 +145,7 @@ public final class CrashCheck {
   }
 
   private void excuse(RecordedFault fault, CheckResult failure) {
-    excused.putIfAbsent(fault, Excuses.result(fault, failure.reason()));
+    excused.putIfAbsent(fault, FailureExcuses.result(fault, failure.reason()));
   }
 
   /// Returns whether a command has caused the exit that it declares.
@@ -157,7 +157,7 @@ public final class CrashCheck {
   private static Optional<RecordedFault> causingCommand(
       RunEvents events, Timed<Entry.Exited> exited) {
     UnexpectedExit exit = exited.entry().exit();
-    return new Excuses(events)
+    return new FailureExcuses(events)
         .forExpectedExit(
             exited.entry().node(),
             exited.nanos(),
@@ -276,7 +276,7 @@ public final class CrashCheck {
             "crash",
             "node out of resources",
             "%s; shortly before, %s".formatted(evidence, stalls.explain(fromNanos, nanos)))
-        : exceeded(new Entry.LimitExceeded(node, Limit.RESOURCES, evidence), nanos);
+        : exceeded(new Entry.LimitExceeded(node, RunawayLimit.RESOURCES, evidence), nanos);
   }
 
   /// Blames the host, if it was measured to lack a resource within a bound of `nanos`.

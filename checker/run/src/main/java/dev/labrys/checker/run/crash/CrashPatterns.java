@@ -1,6 +1,6 @@
 package dev.labrys.checker.run.crash;
 
-import dev.labrys.history.record.Shortage;
+import dev.labrys.history.record.ResourceShortage;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,7 +32,7 @@ public final class CrashPatterns {
           """,
           Pattern.MULTILINE | Pattern.COMMENTS);
 
-  /// Matches messages about exhausted host resources that [Shortage] does not cover.
+  /// Matches messages about exhausted host resources that [ResourceShortage] does not cover.
   private static final Pattern RESOURCE_EXHAUSTION =
       Pattern.compile(
           "no space left on device|disk quota exceeded|resource temporarily unavailable",
@@ -97,7 +97,7 @@ public final class CrashPatterns {
 
   /// Returns whether the output reports resource exhaustion.
   static boolean isShortage(String output) {
-    return Shortage.ANY.isReportedIn(output) || RESOURCE_EXHAUSTION.matcher(output).find();
+    return ResourceShortage.ANY.isReportedIn(output) || RESOURCE_EXHAUSTION.matcher(output).find();
   }
 
   /// Returns whether the output reports a port that is in use.

@@ -2,7 +2,7 @@ package dev.labrys.checker.run.crash;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.excuse.Excuses;
+import dev.labrys.checker.run.excuse.FailureExcuses;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.RecordedFault;
@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /// Finds nodes that can't restart: after a fault has stopped them, they fail to start twice in a
-/// row, and no fault [excuses][Excuses] that.
+/// row, and no fault [excuses][FailureExcuses] that.
 ///
 /// A startup timeout is not recorded as an exit, so it is never reported here.
 final class FailedRestarts {
@@ -84,7 +84,7 @@ final class FailedRestarts {
     UnexpectedExit exit = exited.entry().exit();
     return CrashCheck.isCrash(exit)
         && !EXEC_FAILURE_CODES.contains(exit.code().orElse(0))
-        && new Excuses(events)
+        && new FailureExcuses(events)
             .forCrash(exited.entry().node(), exited.nanos(), exited.nanos())
             .isEmpty();
   }

@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Follows the current [Window] of a run, so that the run can retry what is failing, and keep the
-/// window open until the record decides [Liveness]. Nothing here is a verdict.
+/// Follows the current [HealthyWindow] of a run, so that the run can retry what is failing, and
+/// keep the window open until the record decides [LivenessCheck]. Nothing here is a verdict.
 ///
 /// Observations may arrive on any thread. All other methods belong to one thread.
 public final class LivenessWatch {
@@ -33,15 +33,15 @@ public final class LivenessWatch {
   private final Map<String, NodeState> states = new ConcurrentHashMap<>();
   private final Map<String, Set<String>> groups = new ConcurrentHashMap<>();
   private final AtomicBoolean isHealthStale = new AtomicBoolean(true);
-  private Health health;
-  private Optional<Ledger> ledger = Optional.empty();
-  private Optional<Debt> violated = Optional.empty();
+  private ClusterHealth health;
+  private Optional<ObligationLedger> ledger = Optional.empty();
+  private Optional<LivenessDebt> violated = Optional.empty();
   private long nowNanos;
 
   public LivenessWatch(RunEvents events) {
     this.events = events;
     this.boundNanos = events.setup().recoveryNanos();
-    this.health = new Health(events);
+    this.health = new ClusterHealth(events);
   }
 
   public void accept(Request request) {
@@ -76,13 +76,13 @@ public final class LivenessWatch {
   public void update(long nanos) {
     nowNanos = nanos;
     if (isHealthStale.getAndSet(false) || health.awaitsPolls()) {
-      health = new Health(events);
+      health = new ClusterHealth(events);
     }
-    Optional<Window> window = health.windowUntil(nanos);
+    Optional<HealthyWindow> window = health.windowUntil(nanos);
     if (!window
-        .map(Window::fromNanos)
+        .map(HealthyWindow::fromNanos)
         .equals(ledger.map(current -> current.window().fromNanos()))) {
-      ledger = window.map(each -> new Ledger(events, each, senders));
+      ledger = window.map(each -> new ObligationLedger(events, each, senders));
     }
     while (!requests.isEmpty()) {
       Request request = requests.remove();
@@ -92,7 +92,7 @@ public final class LivenessWatch {
       Timed<?> entry = entries.remove();
       ledger.ifPresent(current -> current.accept(entry));
     }
-    if (violated.isEmpty() && debts(nanos).anyMatch(Debt::isOverdue)) {
+    if (violated.isEmpty() && debts(nanos).anyMatch(LivenessDebt::isOverdue)) {
       HostStalls stalls = new HostStalls(events);
       violated = debts(nanos).filter(debt -> debt.proof(stalls).isPresent()).findFirst();
     }
@@ -124,7 +124,7 @@ public final class LivenessWatch {
 
   /// Returns whether clients have been served in this window, and all its nodes have caught up.
   public boolean hasRecovered() {
-    return ledger.filter(Ledger::hasCaughtUp).isPresent()
+    return ledger.filter(ObligationLedger::hasCaughtUp).isPresent()
         && debts(Long.MIN_VALUE).findAny().isEmpty();
   }
 
@@ -182,7 +182,7 @@ public final class LivenessWatch {
 
   /// Returns the open debts that are initial or began by `beforeNanos`. The latter are omitted
   /// after a bound without an attempt, because waiting would not decide them.
-  private Stream<Debt> debts(long beforeNanos) {
+  private Stream<LivenessDebt> debts(long beforeNanos) {
     return ledger.stream()
         .flatMap(current -> current.open().stream())
         .filter(debt ->

@@ -5,7 +5,7 @@ import dev.labrys.history.record.Request;
 import java.util.Comparator;
 import java.util.Optional;
 
-/// Something that a cluster owes in a [Window].
+/// Something that a cluster owes in a [HealthyWindow].
 ///
 /// @param node the node that owes it; empty for the cluster as a whole
 /// @param key the object of a request, such as `key 3 of register`, or for other kinds the name of

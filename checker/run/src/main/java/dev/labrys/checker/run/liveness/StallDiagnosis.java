@@ -16,7 +16,7 @@ final class StallDiagnosis {
 
   /// Returns why nothing was committed in the second half of an interval; empty if the statuses
   /// don't show that.
-  static Optional<String> of(RunEvents events, Window window, long fromNanos, long toNanos) {
+  static Optional<String> of(RunEvents events, HealthyWindow window, long fromNanos, long toNanos) {
     List<Report> reports =
         Timed.since(events.all(Entry.Polled.class), Timed::nanos, (fromNanos + toNanos) / 2)
             .stream()

@@ -3,8 +3,8 @@ package dev.labrys.checker.run.raft;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.excuse.Continuation;
-import dev.labrys.checker.run.excuse.Excuses;
+import dev.labrys.checker.run.excuse.ContinuationPastViolation;
+import dev.labrys.checker.run.excuse.FailureExcuses;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.node.AdapterException;
@@ -26,18 +26,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Checks the [Invariants] on the events of a run, up to the first violation. It can consume them
-/// as they happen, or from the record. Not thread-safe.
+/// Checks the [RaftInvariantChecker] on the events of a run, up to the first violation. It can
+/// consume them as they happen, or from the record. Not thread-safe.
 ///
-/// If a fault [excuses][Excuses] that violation, it is reported as excused. Later events are not
-/// checked either way, because what the invariants know about the nodes no longer holds. The
-/// exception is a violation with a [Continuation].
+/// If a fault [excuses][FailureExcuses] that violation, it is reported as excused. Later events are
+/// not checked either way, because what the invariants know about the nodes no longer holds. The
+/// exception is a violation with a [ContinuationPastViolation].
 public final class RaftCheck implements Observer {
   /// Matches the first function on a further line of an adapter's evidence, as in a deadlock.
   private static final Pattern FRAME = Pattern.compile("\t[^\t]*? (\\S+) \\(\\S+:\\d+\\)");
 
   private final RunEvents events;
-  private final Invariants invariants;
+  private final RaftInvariantChecker invariants;
   private final Predicate<CheckResult> stopsRun;
 
   /// For each node, the code that causes its current outputs.
@@ -53,7 +53,7 @@ public final class RaftCheck implements Observer {
     List<String> nodes = events.setup().nodes();
     this.events = events;
     this.invariants =
-        new Invariants(
+        new RaftInvariantChecker(
             features,
             IntStream.rangeClosed(1, nodes.size()).boxed().toList(),
             nodes,
@@ -118,7 +118,7 @@ public final class RaftCheck implements Observer {
   /// Passes an event to the invariants.
   ///
   /// @param nanos its time on the clock of the [Entry.Origin]
-  void check(long nanos, String source, Consumer<Invariants> event) {
+  void check(long nanos, String source, Consumer<RaftInvariantChecker> event) {
     if (isOver) {
       return;
     }
@@ -128,10 +128,12 @@ public final class RaftCheck implements Observer {
       if (violated.add(e.property())) {
         CheckResult result = judge(e, nanos - events.origin().monotonicNanos(), source);
         results.add(result);
-        if (Continuation.isUnconditional(e.property())) {
+        if (ContinuationPastViolation.isUnconditional(e.property())) {
           return;
         }
-        isOver = result.status() != Status.INVALID || !Continuation.isPossible(e.property());
+        isOver =
+            result.status() != Status.INVALID
+                || !ContinuationPastViolation.isPossible(e.property());
         if (result.status() == Status.INVALID && stopsRun.test(result)) {
           throw e;
         }
@@ -167,17 +169,17 @@ public final class RaftCheck implements Observer {
                 .map(frame -> frame.group(1))
                 .limit(2)
                 .collect(Collectors.joining(", ")));
-    Excuses excuses = new Excuses(events);
+    FailureExcuses excuses = new FailureExcuses(events);
     Optional<RecordedFault> excuse =
         Invariant.titled(e.property()).equals(Optional.of(Invariant.STATE_MACHINE_SAFETY))
             ? excuses.forDivergence(nodes, nanos)
             : excuses.forViolation(nodes.getFirst(), nanos);
     return excuse
         .map(fault ->
-            Excuses.result(
+            FailureExcuses.result(
                 fault,
                 violation.describe()
-                    + (Continuation.isUnconditional(e.property())
+                    + (ContinuationPastViolation.isUnconditional(e.property())
                         ? "; it was not checked after that"
                         : "; no invariants were checked after that")))
         .orElseGet(() -> new CheckResult.Violated("invariant", violation));

@@ -28,12 +28,12 @@ public interface Check {
 
   /// Returns the check that the history is linearizable with respect to `model`.
   static Check linearizable(Model<?> model) {
-    return new Linearizable("linearizable", model);
+    return new LinearizableModelCheck("linearizable", model);
   }
 
   /// Returns the check that a history of the model `list-append` or `register` has a level, and
   /// that no acknowledged write was lost.
   static Check atLevel(Level level) {
-    return new AtLevel(level);
+    return new ConsistencyLevelCheck(level);
   }
 }

@@ -9,7 +9,7 @@ import dev.labrys.checker.result.Rule;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.consistency.ConsistencyCheck;
 import dev.labrys.checker.run.excuse.HostStalls;
-import dev.labrys.checker.run.liveness.Health;
+import dev.labrys.checker.run.liveness.ClusterHealth;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.history.PublicApi;
@@ -137,7 +137,7 @@ public final class Review {
   public List<Interval> healthyPeriods() {
     RunEvents events = record.events();
     return noteIfEmpty(
-        new Health(events)
+        new ClusterHealth(events)
             .windows(0, events.endNanos(), events.setup().recoveryNanos()).stream()
                 .filter(window -> window.isWhole() && window.hasClients())
                 .map(window -> new Interval(window.fromNanos(), window.toNanos()))
@@ -240,7 +240,7 @@ public final class Review {
     gap = gap.or(() -> Optional.of(reason));
   }
 
-  void linearize(Linearizable check) {
+  void linearize(LinearizableModelCheck check) {
     if (isControl) {
       isRejected |= check.rejects(operations);
     } else {

@@ -7,7 +7,7 @@ import dev.labrys.checker.run.RunScript;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.FaultPhase;
-import dev.labrys.history.record.Milestone;
+import dev.labrys.history.record.ServerMilestone;
 import dev.labrys.history.record.Setup;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,8 @@ final class CoverageTest {
   @Test
   void countsLoggedMilestonesAndConfirmedMembershipChanges() {
     RunScript run = new RunScript();
-    run.record(new Entry.MilestoneLogged("n1", Milestone.COMPACTION, 2));
-    run.record(new Entry.MilestoneLogged("n2", Milestone.COMPACTION, 3));
+    run.record(new Entry.MilestoneLogged("n1", ServerMilestone.COMPACTION, 2));
+    run.record(new Entry.MilestoneLogged("n2", ServerMilestone.COMPACTION, 3));
     run.heal(run.inject("n1", FaultEffect.CHANGES_MEMBERSHIP));
     run.inject("n2", FaultEffect.CHANGES_MEMBERSHIP);
     long unconfirmed = run.begin(run.events().faults().getFirst().fault());
@@ -28,7 +28,7 @@ final class CoverageTest {
     run.heal(unconfirmed);
 
     assertThat(Coverage.of(run.events()).milestones())
-        .isEqualTo(Map.of(Milestone.COMPACTION, 5L, Milestone.MEMBERSHIP_CHANGE, 3L));
+        .isEqualTo(Map.of(ServerMilestone.COMPACTION, 5L, ServerMilestone.MEMBERSHIP_CHANGE, 3L));
   }
 
   @ParameterizedTest

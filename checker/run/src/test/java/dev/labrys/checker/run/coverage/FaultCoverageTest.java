@@ -93,7 +93,7 @@ final class FaultCoverageTest {
     }
     cut("n1>n2", () -> traffic(used));
 
-    assertThat(Evidence.ofNetwork(run.events()).untested()).hasSize(untested);
+    assertThat(CoverageEvidence.ofNetwork(run.events()).untested()).hasSize(untested);
   }
 
   @Test

@@ -16,7 +16,7 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.FaultPhase;
 import dev.labrys.history.record.Timed;
 import dev.labrys.history.record.UnexpectedExit;
-import dev.labrys.history.record.node.Limit;
+import dev.labrys.history.record.node.RunawayLimit;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -265,7 +265,7 @@ final class CrashCheckTest {
 
   @ParameterizedTest
   @CsvSource({"INPUTS, LIVELOCK", "STEP_TIME, HANG", "TIMERS, RESOURCE_EXHAUSTION"})
-  void reportsExceededLimit(Limit limit, Violation.Kind kind) {
+  void reportsExceededLimit(RunawayLimit limit, Violation.Kind kind) {
     run.record(new Entry.LimitExceeded("n1", limit, "too much"));
 
     assertThat(run.result("limits").violation()).map(Violation::kind).contains(kind);

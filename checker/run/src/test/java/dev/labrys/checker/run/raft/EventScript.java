@@ -17,12 +17,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// Feeds [Invariants] the events of a script, by default of three nodes.
+/// Feeds [RaftInvariantChecker] the events of a script, by default of three nodes.
 ///
 /// Each line is one step, `NODE: EVENT; EVENT...`. A node that is down starts first. Before the
 /// script, all nodes have started with empty disks.
 final class EventScript {
-  private final Invariants invariants;
+  private final RaftInvariantChecker invariants;
   private final Set<Integer> running = new HashSet<>();
   private final List<Envelope> sent = new ArrayList<>();
 
@@ -41,7 +41,7 @@ final class EventScript {
   EventScript(Set<Feature> features, Waivers waivers, int voters, int size) {
     List<Integer> nodes = IntStream.rangeClosed(1, size).boxed().toList();
     invariants =
-        new Invariants(
+        new RaftInvariantChecker(
             features,
             nodes.subList(0, voters),
             nodes.stream().map(node -> "n" + node).toList(),

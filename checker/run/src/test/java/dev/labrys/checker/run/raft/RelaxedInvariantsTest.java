@@ -1,12 +1,12 @@
 package dev.labrys.checker.run.raft;
 
-import static dev.labrys.checker.run.raft.InvariantsTest.APPENDED;
-import static dev.labrys.checker.run.raft.InvariantsTest.COMMITTED;
-import static dev.labrys.checker.run.raft.InvariantsTest.ELECTED;
-import static dev.labrys.checker.run.raft.InvariantsTest.GAVE_UP;
-import static dev.labrys.checker.run.raft.InvariantsTest.REELECTED;
-import static dev.labrys.checker.run.raft.InvariantsTest.REPLACED;
-import static dev.labrys.checker.run.raft.InvariantsTest.REPLICATED;
+import static dev.labrys.checker.run.raft.RaftInvariantCheckerTest.APPENDED;
+import static dev.labrys.checker.run.raft.RaftInvariantCheckerTest.COMMITTED;
+import static dev.labrys.checker.run.raft.RaftInvariantCheckerTest.ELECTED;
+import static dev.labrys.checker.run.raft.RaftInvariantCheckerTest.GAVE_UP;
+import static dev.labrys.checker.run.raft.RaftInvariantCheckerTest.REELECTED;
+import static dev.labrys.checker.run.raft.RaftInvariantCheckerTest.REPLACED;
+import static dev.labrys.checker.run.raft.RaftInvariantCheckerTest.REPLICATED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

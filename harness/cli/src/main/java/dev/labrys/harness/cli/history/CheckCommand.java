@@ -223,7 +223,8 @@ public final class CheckCommand implements Callable<Integer> {
             required,
             budget);
     VerdictCounts tally = new VerdictCounts();
-    SynchronizedOutput output = new SynchronizedOutput(output(histories, tally), tally);
+    InterruptSafeVerdictOutput output =
+        new InterruptSafeVerdictOutput(output(histories, tally), tally);
     ProgressLine progress = new ProgressLine(terminal, histories.names().size());
     terminal.onInterrupt(() -> {
       progress.clear();

@@ -2,13 +2,13 @@ package dev.labrys.harness.cli.history;
 
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.ExitCode;
-import dev.labrys.harness.cli.terminal.Printable;
 import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.cli.terminal.TerminalEscaper;
 import dev.labrys.history.JournalRules;
 import dev.labrys.history.io.HistoryFormat;
 import dev.labrys.history.io.HistoryReader;
 import dev.labrys.history.io.HistoryWriter;
-import dev.labrys.history.io.Keys;
+import dev.labrys.history.io.KeyLocation;
 import dev.labrys.history.io.ReadOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +71,7 @@ public final class ConvertCommand implements Callable<Integer> {
           "Where to find the keys in the input: field, tuple ([key value] pairs) or none."
               + " Default: ${DEFAULT-VALUE}.",
       defaultValue = "field")
-  private Keys keys = Keys.FIELD;
+  private KeyLocation keys = KeyLocation.FIELD;
 
   public ConvertCommand(Terminal terminal) {
     this.terminal = terminal;
@@ -117,7 +117,7 @@ public final class ConvertCommand implements Callable<Integer> {
           String.format(
               Locale.ROOT,
               "%s: %,d events, from %s to %s%n",
-              Printable.line(out),
+              TerminalEscaper.line(out),
               events,
               reader.format().title(),
               output.format().title()));

@@ -15,13 +15,13 @@ import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.cli.output.FileVerdict;
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Diagnosis;
-import dev.labrys.harness.cli.terminal.Printable;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
+import dev.labrys.harness.cli.terminal.TerminalEscaper;
 import dev.labrys.harness.report.LevelReport;
 import dev.labrys.history.Event;
 import dev.labrys.history.FaultInterval;
 import dev.labrys.history.History;
-import dev.labrys.history.Omission;
+import dev.labrys.history.OmittedHistoryField;
 import dev.labrys.history.Operation;
 import java.io.IOException;
 import java.util.Comparator;
@@ -63,7 +63,7 @@ final class FileChecker {
     try {
       return models.isListAppend() ? checkLists(name) : check(name, input.read(name));
     } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
-      Diagnosis diagnosis = Diagnosis.of(e);
+      ErrorDiagnosis diagnosis = ErrorDiagnosis.of(e);
       return new FileVerdict.Failed(name, diagnosis, e);
     }
   }
@@ -146,8 +146,8 @@ final class FileChecker {
         throw new InvalidInputException(e);
       }
     }
-    for (Omission omission : Omission.in(history.annotations())) {
-      if (omission != Omission.PROCESSES) {
+    for (OmittedHistoryField omission : OmittedHistoryField.in(history.annotations())) {
+      if (omission != OmittedHistoryField.PROCESSES) {
         throw CommandFailure.usage(
             "linearizability can't be checked, because " + omission.reason());
       }
@@ -178,7 +178,7 @@ final class FileChecker {
                     operation.index(),
                     operation.process(),
                     model.name(),
-                    Printable.line(Diagnosis.messageOf(e)),
+                    TerminalEscaper.line(ErrorDiagnosis.messageOf(e)),
                     models.suggestion(history)));
       }
     }

@@ -2,14 +2,14 @@ package dev.labrys.harness.cli.history;
 
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.HistoryFiles;
-import dev.labrys.harness.cli.terminal.Printable;
 import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.cli.terminal.TerminalEscaper;
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import dev.labrys.history.io.HistoryReader;
 import dev.labrys.history.io.ReadOptions;
-import dev.labrys.history.io.Tail;
+import dev.labrys.history.io.TornTailPolicy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ final class HistoryInput {
 
   HistoryInput(Terminal terminal, ReadOptions options) {
     this.terminal = terminal;
-    this.options = options.withTail(Tail.RECOVER);
+    this.options = options.withTail(TornTailPolicy.RECOVER);
   }
 
   /// Reads the whole history `name`.
@@ -56,16 +56,16 @@ final class HistoryInput {
               : Files.newInputStream(terminal.path(name));
       return HistoryReader.open(in, name, options);
     } catch (NoSuchFileException e) {
-      throw CommandFailure.usage("no such file: " + Printable.line(name));
+      throw CommandFailure.usage("no such file: " + TerminalEscaper.line(name));
     }
   }
 
   /// Prints a warning if `event` indicates that the last line was dropped.
   void warnIfTorn(String name, Event event) {
-    if (Tail.isTorn(event)) {
+    if (TornTailPolicy.isTorn(event)) {
       terminal.warn(
           "labrys: %s: ignoring the incomplete last line; the recorder may have crashed%n"
-              .formatted(Printable.line(name)));
+              .formatted(TerminalEscaper.line(name)));
     }
   }
 }

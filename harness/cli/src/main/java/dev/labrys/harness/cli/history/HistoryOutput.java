@@ -1,7 +1,7 @@
 package dev.labrys.harness.cli.history;
 
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.history.io.HistoryFormat;
 import dev.labrys.history.io.HistoryWriter;
@@ -65,7 +65,7 @@ final class HistoryOutput {
     try {
       source.writeTo(writer);
     } catch (IllegalArgumentException e) {
-      throw CommandFailure.usage("%s: %s".formatted(format.title(), Diagnosis.messageOf(e)));
+      throw CommandFailure.usage("%s: %s".formatted(format.title(), ErrorDiagnosis.messageOf(e)));
     }
   }
 

@@ -2,16 +2,16 @@ package dev.labrys.harness.cli.history;
 
 import dev.labrys.checker.model.Model;
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.history.History;
 import dev.labrys.history.IllFormedHistoryException;
-import dev.labrys.history.io.Keys;
+import dev.labrys.history.io.KeyLocation;
 import java.util.Set;
 
-/// The value of `--keys`: one of [Keys], or `auto`.
+/// The value of `--keys`: one of [KeyLocation], or `auto`.
 enum KeyRule {
-  /// [Keys#TUPLE] if no operation has a key and the model is a key-value store, otherwise
-  /// [Keys#FIELD].
+  /// [KeyLocation#TUPLE] if no operation has a key and the model is a key-value store, otherwise
+  /// [KeyLocation#FIELD].
   AUTO,
   FIELD,
   TUPLE,
@@ -27,16 +27,16 @@ enum KeyRule {
     } catch (IllFormedHistoryException e) {
       throw CommandFailure.usage(
           "%s; use --keys field or --keys none if the values are not tuples"
-              .formatted(Diagnosis.messageOf(e)));
+              .formatted(ErrorDiagnosis.messageOf(e)));
     }
   }
 
-  private Keys keys(History history, Model<?> model) {
+  private KeyLocation keys(History history, Model<?> model) {
     return switch (this) {
-      case AUTO -> mustHaveTuples(history, model) ? Keys.TUPLE : Keys.FIELD;
-      case FIELD -> Keys.FIELD;
-      case TUPLE -> Keys.TUPLE;
-      case NONE -> Keys.NONE;
+      case AUTO -> mustHaveTuples(history, model) ? KeyLocation.TUPLE : KeyLocation.FIELD;
+      case FIELD -> KeyLocation.FIELD;
+      case TUPLE -> KeyLocation.TUPLE;
+      case NONE -> KeyLocation.NONE;
     };
   }
 

@@ -4,7 +4,7 @@ import dev.labrys.checker.model.Model;
 import dev.labrys.checker.model.Models;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Printable;
+import dev.labrys.harness.cli.terminal.TerminalEscaper;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
 import java.util.List;
@@ -54,7 +54,7 @@ final class ModelChoice {
           "the model %s does not support %s (supported: %s); %s"
               .formatted(
                   model.name(),
-                  Printable.line(String.join(", ", unsupported)),
+                  TerminalEscaper.line(String.join(", ", unsupported)),
                   String.join(", ", new TreeSet<>(model.functions())),
                   suggestion(history)));
     }
@@ -65,7 +65,7 @@ final class ModelChoice {
   String suggestion(History history) {
     List<Model<?>> compatible = compatibleModels(history);
     return compatible.isEmpty()
-        ? "no model supports all of " + Printable.line(String.join(", ", functions(history)))
+        ? "no model supports all of " + TerminalEscaper.line(String.join(", ", functions(history)))
         : compatible.stream()
             .map(Model::name)
             .collect(Collectors.joining(", ", "compatible models: ", ""));

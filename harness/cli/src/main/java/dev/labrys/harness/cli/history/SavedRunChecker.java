@@ -6,7 +6,7 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.checker.result.Conclusion;
 import dev.labrys.harness.cli.output.TextOutput;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.ProgressLine;
 import dev.labrys.harness.cli.terminal.Terminal;
@@ -18,7 +18,7 @@ import dev.labrys.harness.explain.ReportWriter;
 import dev.labrys.harness.explain.ResultsFile;
 import dev.labrys.harness.explain.RunText;
 import dev.labrys.harness.report.RunReport;
-import dev.labrys.harness.suite.results.TestIndex;
+import dev.labrys.harness.suite.results.IndexRowUpdater;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,7 +75,7 @@ public final class SavedRunChecker {
       try {
         RunFolder folder = new RunFolder(terminal.path(name), isTrusted).requireFinished();
         RunReport report = ReportWriter.rewrite(folder, RunResult.of(folder, budget));
-        TestIndex.revise(folder.path(), report);
+        IndexRowUpdater.revise(folder.path(), report);
         progress.clear();
         if (isJson) {
           terminal.print(JsonFiles.text(ResultsFile.of(report)));
@@ -94,7 +94,7 @@ public final class SavedRunChecker {
         worst = worst.worse(ExitCode.of(report.conclusion().status()));
       } catch (IOException | RuntimeException | OutOfMemoryError e) {
         progress.clear();
-        Diagnosis diagnosis = Diagnosis.of(e);
+        ErrorDiagnosis diagnosis = ErrorDiagnosis.of(e);
         terminal.warn(diagnosis.line(name));
         terminal.trace(diagnosis, e);
         worst = worst.worse(diagnosis.exitCode());

@@ -7,7 +7,6 @@ import dev.labrys.cluster.container.ContainerLeftovers;
 import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.BestEffort;
 import dev.labrys.cluster.host.Host;
 import dev.labrys.cluster.host.HostLease;
 import dev.labrys.cluster.host.Leftovers;
@@ -15,17 +14,18 @@ import dev.labrys.cluster.host.ProcessIdentity;
 import dev.labrys.cluster.host.RemoteShell;
 import dev.labrys.cluster.host.RunsToClean;
 import dev.labrys.cluster.host.TemporaryFolders;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.process.NetworkLeftovers;
 import dev.labrys.cluster.process.ProcessLeftovers;
 import dev.labrys.cluster.process.RemoteHost;
-import dev.labrys.harness.cli.run.ClusterCheck;
+import dev.labrys.harness.cli.run.ExistingClusterInspector;
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.cli.terminal.ToxiproxyArgument;
 import dev.labrys.harness.engine.Drivers;
-import dev.labrys.harness.engine.RunningDriver;
+import dev.labrys.harness.engine.ExistingClusterDriver;
 import dev.labrys.nemesis.links.ProxyLeftovers;
 import java.io.Closeable;
 import java.io.IOException;
@@ -130,7 +130,8 @@ public final class CleanCommand implements Callable<Integer> {
         throw CommandFailure.usage(
             "--dry-run, --deploy and --toxiproxy don't apply to a cluster file");
       }
-      RunningDriver driver = drivers.running(ClusterCheck.read(terminal, cluster));
+      ExistingClusterDriver driver =
+          drivers.running(ExistingClusterInspector.read(terminal, cluster));
       driver.check();
       driver.clean(all, undone -> print("undone:", undone));
       return ExitCode.SUCCESS.code();
@@ -168,7 +169,7 @@ public final class CleanCommand implements Callable<Integer> {
   private void cleanHosts() throws IOException {
     List<Leftovers> sources = new ArrayList<>();
     List<Host> shells = new ArrayList<>();
-    try (Closeable _ = () -> BestEffort.forEach(shells, Host::close)) {
+    try (Closeable _ = () -> TryAll.forEach(shells, Host::close)) {
       for (RemoteHost.Name name : hosts.stream().map(RemoteHost.Name::parse).toList()) {
         shells.add(RemoteShell.ssh(name.destination()));
         sources.add(RemoteHost.leftovers(name, shells.getLast()));
@@ -184,7 +185,7 @@ public final class CleanCommand implements Callable<Integer> {
       if (deployment == Deployment.CONTAINERS) {
         throw e;
       }
-      terminal.warn("labrys: skipping containers: %s%n".formatted(Diagnosis.messageOf(e)));
+      terminal.warn("labrys: skipping containers: %s%n".formatted(ErrorDiagnosis.messageOf(e)));
     }
   }
 
@@ -237,7 +238,7 @@ public final class CleanCommand implements Callable<Integer> {
       sources.forEach(
           source -> steps.add(() -> source.remove(scope, name -> print("removed", name))));
     }
-    BestEffort.forEach(steps, Timeline.Work::perform);
+    TryAll.forEach(steps, Timeline.Work::perform);
     if (!hasPrinted) {
       terminal.say("nothing to clean up%n".formatted());
     }

@@ -9,13 +9,13 @@ import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.host.UserCache;
 import dev.labrys.cluster.machine.KernelLinks;
-import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeConditionInjector;
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.host.StallWatch;
-import dev.labrys.harness.systemfile.Stub;
+import dev.labrys.harness.systemfile.SyscallStub;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,7 +94,7 @@ public final class DoctorCommand implements Callable<Integer> {
     checkFaults();
     checkFault(
         "binaries",
-        Stub.obstacle(),
+        SyscallStub.obstacle(),
         "unmodified servers can be simulated",
         "hunts of them use processes");
     checkDisk();
@@ -144,12 +144,12 @@ public final class DoctorCommand implements Callable<Integer> {
       ok("ports", "20 free ports on loopback");
     } catch (IOException e) {
       isUsable = false;
-      missing("ports", Diagnosis.messageOf(e), "cannot start processes or containers");
+      missing("ports", ErrorDiagnosis.messageOf(e), "cannot start processes or containers");
     }
   }
 
   private void checkFaults() throws IOException {
-    Capabilities found = MachineConditions.probe();
+    Capabilities found = NodeConditionInjector.probe();
     checkFault(
         "tracing",
         found.unsupportedReason(Capability.SHIFT_CLOCK),
@@ -218,7 +218,7 @@ public final class DoctorCommand implements Callable<Integer> {
       Engine engine = Engine.find();
       ok("engine", "Docker is available at " + engine);
     } catch (ContainersUnavailable e) {
-      missing("engine", Diagnosis.messageOf(e), "--deploy containers is unavailable");
+      missing("engine", ErrorDiagnosis.messageOf(e), "--deploy containers is unavailable");
     }
   }
 
@@ -244,7 +244,7 @@ public final class DoctorCommand implements Callable<Integer> {
         ok(name, version.group());
       }
     } catch (IOException e) {
-      missing(name, Diagnosis.messageOf(e), consequence);
+      missing(name, ErrorDiagnosis.messageOf(e), consequence);
     }
   }
 

@@ -1,20 +1,20 @@
 package dev.labrys.harness.cli.output;
 
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.ProgressLine;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.spec.KnownFinding;
-import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.StoryText;
 import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.report.SummaryText;
+import dev.labrys.harness.report.TerminalLayout;
 import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.Reproduction;
-import dev.labrys.harness.suite.results.Origin;
+import dev.labrys.harness.suite.results.CampaignOrigin;
 import dev.labrys.harness.suite.results.PublishedResults;
 import dev.labrys.harness.suite.results.Results;
 import java.io.Closeable;
@@ -68,10 +68,10 @@ public final class CampaignScreen implements ProgressMonitor {
 
   @Override
   public synchronized void found(Finding finding, Optional<Reproduction> run) {
-    Layout heading =
-        new Layout(terminal.style())
+    TerminalLayout heading =
+        new TerminalLayout(terminal.style())
             .paragraph(
-                Layout.Tone.BAD,
+                TerminalLayout.Tone.BAD,
                 ++findings + ". ",
                 "%s, in %s after %s%s"
                     .formatted(
@@ -124,7 +124,7 @@ public final class CampaignScreen implements ProgressMonitor {
             terminal.print("%s: %s%n".formatted(title, terminal.displayPath(page))));
 
     // Shards leave this to the merge, and tests to their framework, so each finding appears once.
-    if (results.shard().isEmpty() && results.origin().kind() != Origin.Kind.TEST) {
+    if (results.shard().isEmpty() && results.origin().kind() != CampaignOrigin.Kind.TEST) {
       publishToGitHub(text);
     }
 
@@ -155,7 +155,7 @@ public final class CampaignScreen implements ProgressMonitor {
             StandardOpenOption.APPEND);
       }
     } catch (IOException e) {
-      log("cannot write the job summary: " + Diagnosis.messageOf(e));
+      log("cannot write the job summary: " + ErrorDiagnosis.messageOf(e));
     }
   }
 }

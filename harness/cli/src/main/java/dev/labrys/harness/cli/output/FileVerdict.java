@@ -1,7 +1,7 @@
 package dev.labrys.harness.cli.output;
 
 import dev.labrys.checker.result.CheckedHistory;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.report.LevelReport;
 
@@ -40,7 +40,7 @@ public sealed interface FileVerdict {
   /// The history could not be checked because of an error.
   ///
   /// @param error the exception, for its stack trace
-  record Failed(String name, Diagnosis diagnosis, Throwable error) implements FileVerdict {
+  record Failed(String name, ErrorDiagnosis diagnosis, Throwable error) implements FileVerdict {
     @Override
     public ExitCode exitCode() {
       return diagnosis.exitCode();

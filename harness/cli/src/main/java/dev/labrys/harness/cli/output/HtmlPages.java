@@ -2,7 +2,7 @@ package dev.labrys.harness.cli.output;
 
 import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.HistoryFiles;
 import dev.labrys.harness.cli.terminal.Terminal;
@@ -64,7 +64,8 @@ public final class HtmlPages {
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
       page.write(out);
     } catch (IOException e) {
-      terminal.warn("labrys: cannot write the page: %s%n".formatted(Diagnosis.of(e).message()));
+      terminal.warn(
+          "labrys: cannot write the page: %s%n".formatted(ErrorDiagnosis.of(e).message()));
       tally.addError(ExitCode.UNAVAILABLE);
     }
   }

@@ -1,6 +1,6 @@
 package dev.labrys.harness.cli.output;
 
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.report.LevelReport;
@@ -51,7 +51,7 @@ public final class JsonOutput implements VerdictOutput {
         json.writeRawValue(VerdictJson.render(report));
       }
       case FileVerdict.Vacuous(_, String reason) -> json.writeStringProperty("reason", reason);
-      case FileVerdict.Failed(_, Diagnosis diagnosis, _) ->
+      case FileVerdict.Failed(_, ErrorDiagnosis diagnosis, _) ->
           json.writeStringProperty("error", diagnosis.message());
     }
     json.writeEndObject();

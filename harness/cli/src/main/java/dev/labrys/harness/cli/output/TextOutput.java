@@ -3,13 +3,13 @@ package dev.labrys.harness.cli.output;
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.CheckedHistory;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.HistoryFiles;
-import dev.labrys.harness.cli.terminal.Printable;
 import dev.labrys.harness.cli.terminal.Terminal;
-import dev.labrys.harness.report.Layout;
+import dev.labrys.harness.cli.terminal.TerminalEscaper;
 import dev.labrys.harness.report.LevelReport;
 import dev.labrys.harness.report.Seconds;
+import dev.labrys.harness.report.TerminalLayout;
 import dev.labrys.harness.report.VerdictText;
 import java.util.Locale;
 import java.util.function.Function;
@@ -43,7 +43,7 @@ public final class TextOutput implements VerdictOutput {
       case FileVerdict.Leveled(_, LevelReport report) ->
           printChecked(verdict, truncate(report.verdict().reason()), report::text);
       case FileVerdict.Vacuous(String name, String reason) -> line(verdict, name, reason);
-      case FileVerdict.Failed(String name, Diagnosis diagnosis, _) -> {
+      case FileVerdict.Failed(String name, ErrorDiagnosis diagnosis, _) -> {
         if (histories.isMultiple()) {
           line(verdict, name, truncate(diagnosis.message()));
         } else {
@@ -54,7 +54,9 @@ public final class TextOutput implements VerdictOutput {
   }
 
   private void printChecked(
-      FileVerdict verdict, String summary, Function<Layout.Style, Layout> explanation) {
+      FileVerdict verdict,
+      String summary,
+      Function<TerminalLayout.Style, TerminalLayout> explanation) {
     if (!explain) {
       line(verdict, verdict.name(), summary);
       return;
@@ -101,7 +103,8 @@ public final class TextOutput implements VerdictOutput {
 
   private void line(FileVerdict verdict, String name, String text) {
     String word = verdict.exitCode().verdict().toUpperCase(Locale.ROOT);
-    terminal.say("%-12s  %s  %s%n".formatted(word, Printable.line(name), Printable.line(text)));
+    terminal.say(
+        "%-12s  %s  %s%n".formatted(word, TerminalEscaper.line(name), TerminalEscaper.line(text)));
   }
 
   @Override

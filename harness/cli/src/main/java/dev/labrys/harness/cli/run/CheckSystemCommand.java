@@ -2,14 +2,14 @@ package dev.labrys.harness.cli.run;
 
 import dev.labrys.cluster.Deployment;
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.Driver;
 import dev.labrys.harness.engine.Drivers;
+import dev.labrys.harness.engine.ExistingClusterDriver;
 import dev.labrys.harness.engine.RealDriver;
 import dev.labrys.harness.engine.Run;
-import dev.labrys.harness.engine.RunningDriver;
 import dev.labrys.harness.engine.SimulationDriver;
 import dev.labrys.harness.engine.preflight.DeterminismCheck;
 import dev.labrys.harness.engine.preflight.SystemCheck;
@@ -21,16 +21,16 @@ import dev.labrys.harness.engine.spec.SupportedWorkloads;
 import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.engine.store.RunStore;
+import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Deadline;
-import dev.labrys.harness.search.campaign.Goal;
 import dev.labrys.harness.search.campaign.PlannedRun;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.hunt.Hunt;
-import dev.labrys.harness.suite.Cell;
-import dev.labrys.harness.systemfile.Control;
+import dev.labrys.harness.suite.MatrixCell;
+import dev.labrys.harness.systemfile.ControlExperiment;
 import dev.labrys.nemesis.Plan;
 import java.io.Closeable;
 import java.io.IOException;
@@ -133,7 +133,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
             .plan(
                 tested -> isSimulated ? Deployment.SIMULATION : tested.defaultDeployment(), NODES);
     if (isDryRun) {
-      terminal.print(StartPreview.describe(plan, drivers.program(plan)));
+      terminal.print(SystemFilePreview.describe(plan, drivers.program(plan)));
       return ExitCode.SUCCESS.code();
     }
     if (verifies) {
@@ -145,7 +145,8 @@ public final class CheckSystemCommand implements Callable<Integer> {
     Driver driver = drivers.of(plan);
     driver.check();
     return switch (driver) {
-      case RunningDriver _ -> new ClusterCheck(terminal, drivers).perform(plan).code();
+      case ExistingClusterDriver _ ->
+          new ExistingClusterInspector(terminal, drivers).perform(plan).code();
       case RealDriver real -> {
         int code = checkOutcomes(plan, real);
         if (code == ExitCode.SUCCESS.code()) {
@@ -183,7 +184,7 @@ public final class CheckSystemCommand implements Callable<Integer> {
       SystemCheck.perform(plan, folder, driver, this::showStep, this::show);
     } catch (UnsupportedOperationException e) {
       RunStore.delete(folder);
-      throw CommandFailure.unavailable(Diagnosis.messageOf(e));
+      throw CommandFailure.unavailable(ErrorDiagnosis.messageOf(e));
     } catch (InterruptedIOException e) {
       RunStore.delete(folder);
       return ExitCode.INCONCLUSIVE.code();
@@ -214,22 +215,22 @@ public final class CheckSystemCommand implements Callable<Integer> {
   }
 
   /// Returns a run of each workload that has its own requests in the line protocol.
-  private static List<Control> ownWorkloads(ClusterPlan plan) {
+  private static List<ControlExperiment> ownWorkloads(ClusterPlan plan) {
     return plan.hasJavaClient()
         ? List.of()
-        : SupportedWorkloads.of(plan).own().stream().map(Control::valid).toList();
+        : SupportedWorkloads.of(plan).own().stream().map(ControlExperiment::valid).toList();
   }
 
-  private int verify(ClusterPlan plan, List<Control> controls) throws IOException {
+  private int verify(ClusterPlan plan, List<ControlExperiment> controls) throws IOException {
     String name = plan.system();
     Deadline deadline = Deadline.none();
     try (Closeable _ = terminal.stopOnInterrupt(deadline::interrupt)) {
-      for (Control control : controls) {
+      for (ControlExperiment control : controls) {
         Tally tally = run(plan.overriding(control.settings()), control, deadline);
         if (deadline.isInterrupted()) {
           return ExitCode.INCONCLUSIVE.code();
         }
-        CampaignOutcome verdict = CampaignOutcome.of(Goal.of(control), tally);
+        CampaignOutcome verdict = CampaignOutcome.of(CampaignGoal.of(control), tally);
         String outcome =
             verdict.reasons().isEmpty()
                 ? tally.found().stream()
@@ -247,14 +248,15 @@ public final class CheckSystemCommand implements Callable<Integer> {
                     + outcome));
       }
     } catch (UnsupportedOperationException e) {
-      throw CommandFailure.unavailable(Diagnosis.messageOf(e));
+      throw CommandFailure.unavailable(ErrorDiagnosis.messageOf(e));
     }
     return (allPassed ? ExitCode.SUCCESS : ExitCode.VIOLATION).code();
   }
 
-  private Tally run(ClusterPlan cluster, Control control, Deadline deadline) throws IOException {
+  private Tally run(ClusterPlan cluster, ControlExperiment control, Deadline deadline)
+      throws IOException {
     ExperimentBuilder builder =
-        Cell.Mix.of(control, cluster).on(cluster).name("verify").seed(VERIFY_SEED);
+        MatrixCell.Mix.of(control, cluster).on(cluster).name("verify").seed(VERIFY_SEED);
     Experiment experiment =
         (verifies
                 ? builder

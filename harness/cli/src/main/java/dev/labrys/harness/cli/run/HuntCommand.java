@@ -6,8 +6,8 @@ import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.Drivers;
 import dev.labrys.harness.engine.RealDriver;
 import dev.labrys.harness.search.campaign.Deadline;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.harness.search.scenario.Swarm;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import java.io.Closeable;
 import java.io.IOException;
@@ -103,7 +103,7 @@ public final class HuntCommand implements Callable<Integer> {
       description = ClusterArguments.SYSTEM + " Default: " + SystemUnderTest.DEFAULT + ".")
   private @Nullable String system;
 
-  @Mixin private BudgetOptions budget = new BudgetOptions();
+  @Mixin private HuntBudgetOptions budget = new HuntBudgetOptions();
 
   @Spec private CommandSpec command = CommandSpec.create();
 
@@ -151,7 +151,7 @@ public final class HuntCommand implements Callable<Integer> {
       description = "Report which lines of a simulated library ran, with its language's own tool.")
   private boolean coverage;
 
-  @Mixin private KnownOptions knownOptions = new KnownOptions();
+  @Mixin private KnownFindingOptions knownOptions = new KnownFindingOptions();
 
   @Option(
       names = {"-o", "--out"},
@@ -207,7 +207,7 @@ public final class HuntCommand implements Callable<Integer> {
             terminal.folder(out),
             arguments());
     CampaignScreen screen = new CampaignScreen(terminal);
-    Swarm swarm = request.prepare(drivers, screen);
+    ScenarioSwarm swarm = request.prepare(drivers, screen);
     Deadline stop = Deadline.none();
     try (Closeable _ = terminal.stopOnInterrupt(stop::interrupt)) {
       return screen.conclude(request.perform(swarm, drivers, screen, stop));

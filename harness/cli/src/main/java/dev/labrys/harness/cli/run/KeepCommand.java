@@ -24,7 +24,7 @@ import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.RunExecutor;
-import dev.labrys.harness.search.hunt.RegressionPlans;
+import dev.labrys.harness.search.hunt.RegressionPlanCalibrator;
 import dev.labrys.harness.suite.results.CampaignScope;
 import dev.labrys.history.record.Guarantee;
 import java.io.IOException;
@@ -114,7 +114,8 @@ public final class KeepCommand implements Callable<Integer> {
           options.authorize(each.toBuilder().huntContext(context).build(), terminal, drivers));
     }
 
-    RegressionPlans.Calibrated result = calibrate(candidates, runResult, violation, source);
+    RegressionPlanCalibrator.Calibrated result =
+        calibrate(candidates, runResult, violation, source);
     Path directory =
         Files.createDirectories(home(saved.cluster().system()).resolve("testdata/labrys"));
     Path file =
@@ -134,7 +135,7 @@ public final class KeepCommand implements Callable<Integer> {
     return ExitCode.SUCCESS.code();
   }
 
-  private RegressionPlans.Calibrated calibrate(
+  private RegressionPlanCalibrator.Calibrated calibrate(
       List<Experiment> candidates, RunResult runResult, Violation violation, RunFolder source)
       throws IOException {
     ClusterPlan cluster = candidates.getFirst().cluster();
@@ -144,9 +145,10 @@ public final class KeepCommand implements Callable<Integer> {
     RunExecutor executor = new RunExecutor(source.path().resolveSibling(""), drivers, cluster);
     Optional<String> cause =
         executor.triage().cause(candidates.getFirst(), runResult, violation.id());
-    Deadline deadline = Deadline.none().within(limit.multipliedBy(RegressionPlans.MAX_PHASES));
-    RegressionPlans.Calibrated result =
-        new RegressionPlans(executor, violation.id(), cause, deadline, screen)
+    Deadline deadline =
+        Deadline.none().within(limit.multipliedBy(RegressionPlanCalibrator.MAX_PHASES));
+    RegressionPlanCalibrator.Calibrated result =
+        new RegressionPlanCalibrator(executor, violation.id(), cause, deadline, screen)
             .perform(candidates, limit);
     CampaignOutcome.obstacles(result.tally()).reasons().stream()
         .findFirst()
@@ -163,7 +165,7 @@ public final class KeepCommand implements Callable<Integer> {
     return Files.isDirectory(path) ? path : path.resolveSibling("");
   }
 
-  private void print(RegressionPlans.Calibrated result, Path file) {
+  private void print(RegressionPlanCalibrator.Calibrated result, Path file) {
     terminal.say(
         "Wrote %s%n  %s%n  its runs take about %s on this machine, after the build%n"
             .formatted(

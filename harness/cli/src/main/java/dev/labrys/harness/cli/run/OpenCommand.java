@@ -6,8 +6,8 @@ import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.report.Listing;
-import dev.labrys.harness.suite.results.TestIndex;
+import dev.labrys.harness.report.IndexListing;
+import dev.labrys.harness.suite.results.IndexRowUpdater;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ public final class OpenCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "WHAT",
       description = "'latest', or the directory of one test or of many. Default: ${DEFAULT-VALUE}.")
-  private String target = TestIndex.DEFAULT_DIRECTORY;
+  private String target = IndexRowUpdater.DEFAULT_DIRECTORY;
 
   public OpenCommand(Terminal terminal) {
     this.terminal = terminal;
@@ -67,11 +67,11 @@ public final class OpenCommand implements Callable<Integer> {
   }
 
   private Path page() throws IOException {
-    String name = target.equals(LATEST) ? TestIndex.DEFAULT_DIRECTORY : target;
+    String name = target.equals(LATEST) ? IndexRowUpdater.DEFAULT_DIRECTORY : target;
     Path directory = terminal.path(name).toAbsolutePath().normalize();
-    Map<Path, Listing> tests = TestIndex.list(directory);
+    Map<Path, IndexListing> tests = IndexRowUpdater.list(directory);
     if (!tests.isEmpty()) {
-      TestIndex.writePage(directory);
+      IndexRowUpdater.writePage(directory);
     }
     Stream<Path> latest =
         tests.entrySet().stream()
@@ -80,7 +80,9 @@ public final class OpenCommand implements Callable<Integer> {
     return Stream.concat(
             latest,
             Stream.of(
-                directory, new RunFolder(directory).report(), directory.resolve(TestIndex.PAGE)))
+                directory,
+                new RunFolder(directory).report(),
+                directory.resolve(IndexRowUpdater.PAGE)))
         .filter(page -> page.toString().endsWith(".html") && Files.isRegularFile(page))
         .findFirst()
         .orElseThrow(() ->

@@ -6,7 +6,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.harness.api.ReportedRun;
 import dev.labrys.harness.cli.output.CampaignScreen;
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.Divergence;
@@ -23,13 +23,13 @@ import dev.labrys.harness.engine.spec.RegressionTest;
 import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.explain.RunText;
-import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.RunReport;
+import dev.labrys.harness.report.TerminalLayout;
 import dev.labrys.harness.search.campaign.Deadline;
-import dev.labrys.harness.search.campaign.Hints;
 import dev.labrys.harness.search.campaign.PlannedRun;
 import dev.labrys.harness.search.campaign.RunExecutor;
-import dev.labrys.harness.search.scenario.Swarm;
+import dev.labrys.harness.search.campaign.SuspectFunctionFinder;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.suite.Retest;
 import dev.labrys.harness.suite.results.CampaignScope;
 import dev.labrys.harness.suite.results.Nights;
@@ -207,7 +207,7 @@ public final class ReplayCommand implements Callable<Integer> {
           ? outcome.exitCode()
           : BISECT_SKIP;
     } catch (IOException | RuntimeException e) {
-      Diagnosis diagnosis = Diagnosis.of(e);
+      ErrorDiagnosis diagnosis = ErrorDiagnosis.of(e);
       terminal.warn("labrys: " + diagnosis.message() + "\n");
       return diagnosis.exitCode() == ExitCode.UNAVAILABLE ? BISECT_SKIP : BISECT_ABORT;
     }
@@ -268,7 +268,7 @@ public final class ReplayCommand implements Callable<Integer> {
       }
       return ExitCode.of(watched.result().conclusion().status()).code();
     } catch (UnsupportedOperationException e) {
-      throw CommandFailure.unavailable(Diagnosis.messageOf(e));
+      throw CommandFailure.unavailable(ErrorDiagnosis.messageOf(e));
     }
   }
 
@@ -290,12 +290,12 @@ public final class ReplayCommand implements Callable<Integer> {
       ReportedRun watched, Run run, Experiment experiment, RunFolder source, Deadline deadline)
       throws IOException {
     RunReport report = watched.report();
-    Layout verdict =
+    TerminalLayout verdict =
         RunText.of(
             report,
             experiment,
             terminal.displayPath(run.folder().path()),
-            trace || json ? Layout.Style.PLAIN : terminal.style());
+            trace || json ? TerminalLayout.Style.PLAIN : terminal.style());
     if (report.violations().isEmpty() && source.readTarget().isPresent()) {
       verdict.field(
           "note",
@@ -321,7 +321,7 @@ public final class ReplayCommand implements Callable<Integer> {
       throw CommandFailure.unavailable(
           "a debugger can't attach to a simulated binary; use --trace, and raise its log level");
     }
-    if (hints && !Hints.supports(cluster)) {
+    if (hints && !SuspectFunctionFinder.supports(cluster)) {
       throw CommandFailure.usage("--hints requires a simulated library in Go or Java");
     }
   }
@@ -342,11 +342,11 @@ public final class ReplayCommand implements Callable<Integer> {
             .settings()
             .filter((name, _) -> !run.huntContext().drawnSettings().contains(name));
     ClusterPlan cluster = run.cluster().with(run.cluster().nodes(), pinned);
-    try (Hints all =
-        new Hints(
+    try (SuspectFunctionFinder all =
+        new SuspectFunctionFinder(
             drivers,
             PlannedRun.drawnFrom(
-                new Swarm(cluster, OptionalInt.empty(), drivers.of(cluster).capabilities()),
+                new ScenarioSwarm(cluster, OptionalInt.empty(), drivers.of(cluster).capabilities()),
                 new Seed(run.seed())))) {
       return all.of(run, violation.get().id(), List.of(), deadline).hints();
     } catch (IOException e) {
@@ -386,7 +386,7 @@ public final class ReplayCommand implements Callable<Integer> {
     } catch (IOException e) {
       terminal.warn(
           "labrys: the replay can't be compared with the saved run: %s%n"
-              .formatted(Diagnosis.of(e).message()));
+              .formatted(ErrorDiagnosis.of(e).message()));
     }
   }
 

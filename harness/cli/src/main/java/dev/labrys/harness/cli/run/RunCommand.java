@@ -4,7 +4,7 @@ import dev.labrys.harness.api.RunRequest;
 import dev.labrys.harness.cli.output.CampaignScreen;
 import dev.labrys.harness.cli.output.OutputOptions;
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.Drivers;
@@ -140,7 +140,7 @@ public final class RunCommand implements Callable<Integer> {
               .endingAtViolation(output.endsAtViolation()));
     } catch (UnsupportedOperationException e) {
       throw CommandFailure.unavailable(
-          Diagnosis.messageOf(e) + "\n  use --faults auto:KINDS to skip unsupported faults");
+          ErrorDiagnosis.messageOf(e) + "\n  use --faults auto:KINDS to skip unsupported faults");
     }
   }
 

@@ -11,15 +11,15 @@ import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.ReplayCommands;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.report.Layout;
-import dev.labrys.harness.report.Listing;
+import dev.labrys.harness.report.IndexListing;
 import dev.labrys.harness.report.StoryText;
+import dev.labrys.harness.report.TerminalLayout;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Reproduction;
 import dev.labrys.harness.search.campaign.RunExecutor;
 import dev.labrys.harness.search.campaign.Shrinker;
 import dev.labrys.harness.suite.results.CampaignScope;
-import dev.labrys.harness.suite.results.TestIndex;
+import dev.labrys.harness.suite.results.IndexRowUpdater;
 import dev.labrys.history.record.Guarantee;
 import java.io.Closeable;
 import java.io.IOException;
@@ -116,15 +116,15 @@ public final class ShrinkCommand implements Callable<Integer> {
                 .distinct()
                 .toList());
     Path run = terminal.displayPath(saved.folder().path());
-    try (TestIndex index =
-        new TestIndex(
+    try (IndexRowUpdater index =
+        new IndexRowUpdater(
             terminal.folder(out),
             saved.folder().path(),
-            Listing.Kind.RUN,
+            IndexListing.Kind.RUN,
             "shrunk run of " + failing.cluster().tested().name())) {
       index.finish(Status.INVALID, List.of(saved.story().violation().describe()), List.of());
     }
-    Layout text = StoryText.of(saved.story(), terminal.style()).blank();
+    TerminalLayout text = StoryText.of(saved.story(), terminal.style()).blank();
     StoryText.summarize(saved.story(), text);
     text.command("report", run.resolve("report.html").toString());
     String replay = ReplayCommands.command("replay", run, saved.replay().options());

@@ -4,7 +4,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.cli.output.CampaignScreen;
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.Drivers;
@@ -15,17 +15,17 @@ import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.explain.ReportWriter;
-import dev.labrys.harness.explain.stall.DeposingDelay;
+import dev.labrys.harness.explain.stall.DeposingTimerDelaySearch;
 import dev.labrys.harness.explain.stall.Fix;
-import dev.labrys.harness.explain.stall.StallAnswer;
+import dev.labrys.harness.explain.stall.SleepStallVerdict;
 import dev.labrys.harness.explain.stall.StallOutcome;
 import dev.labrys.harness.explain.stall.StallRun;
 import dev.labrys.harness.explain.stall.StallText;
-import dev.labrys.harness.report.Listing;
+import dev.labrys.harness.report.IndexListing;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.StallPage;
-import dev.labrys.harness.suite.results.TestIndex;
+import dev.labrys.harness.suite.results.IndexRowUpdater;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Guarantee;
@@ -140,11 +140,11 @@ public final class SleepStallCommand implements Callable<Integer> {
     requirePrerequisites(cluster);
     Path summary = RunFolder.create(terminal.folder(out), "summary", Instant.now()).path();
     try (Closeable _ = terminal.stopOnInterrupt(() -> isInterrupted = true);
-        TestIndex index =
-            new TestIndex(
+        IndexRowUpdater index =
+            new IndexRowUpdater(
                 terminal.folder(out),
                 summary,
-                Listing.Kind.REPRO,
+                IndexListing.Kind.REPRO,
                 "the sleep stall in " + cluster.tested().name())) {
       drivers.of(cluster).check();
       index.showProgress(List.of("stalling the leader"));
@@ -166,7 +166,7 @@ public final class SleepStallCommand implements Callable<Integer> {
           isDemonstration && !(stalls.getFirst().outcome() instanceof StallOutcome.Stalled);
       return (code == ExitCode.SUCCESS && hasMissed ? ExitCode.INCONCLUSIVE : code).code();
     } catch (UnsupportedOperationException e) {
-      throw CommandFailure.unavailable(Diagnosis.messageOf(e));
+      throw CommandFailure.unavailable(ErrorDiagnosis.messageOf(e));
     } catch (IOException e) {
       if (!isInterrupted) {
         throw e;
@@ -226,7 +226,7 @@ public final class SleepStallCommand implements Callable<Integer> {
   }
 
   private void searchDelay(ClusterPlan cluster) throws IOException {
-    Experiment experiment = DeposingDelay.experiment(cluster);
+    Experiment experiment = DeposingTimerDelaySearch.experiment(cluster);
     RunReport search;
     Run run =
         Run.of(
@@ -247,7 +247,7 @@ public final class SleepStallCommand implements Callable<Integer> {
             : Stream.concat(Stream.of(search), runs.stream().map(StallRun::report))
                 .mapToLong(report -> report.stalls().longestNanos())
                 .max();
-    delay = DeposingDelay.describe(result.record().events(), worst) + "\n";
+    delay = DeposingTimerDelaySearch.describe(result.record().events(), worst) + "\n";
     searchViolations =
         search.violations().stream()
             .map(violation ->
@@ -257,21 +257,21 @@ public final class SleepStallCommand implements Callable<Integer> {
   }
 
   /// Prints the answer, any other violations, and the path of the page.
-  private ExitCode conclude(Path summary, TestIndex index) throws IOException {
-    StallAnswer answer = StallAnswer.of(stalls).with(delay);
+  private ExitCode conclude(Path summary, IndexRowUpdater index) throws IOException {
+    SleepStallVerdict answer = SleepStallVerdict.of(stalls).with(delay);
     terminal.say(
         "%s\n%s"
             .formatted(answer.verdict().toUpperCase(Locale.ROOT), answer.explanation().indent(2)));
     boolean hasBugs = printBugs();
     searchViolations.forEach(terminal::say);
     List<StallRun> buggy = runs.stream().filter(run -> !run.bugs().isEmpty()).toList();
-    StallAnswer shown = hasBugs ? answer.after(buggy.getFirst().bugs().getFirst()) : answer;
+    SleepStallVerdict shown = hasBugs ? answer.after(buggy.getFirst().bugs().getFirst()) : answer;
     // Other commands default to the first of these runs.
     Stream.concat(buggy.stream(), stalls.stream())
         .distinct()
         .forEach(run -> index.addFinding(StallText.title(run), run.folder().path()));
     try {
-      writePage(summary.resolve(Listing.Kind.REPRO.page()), shown);
+      writePage(summary.resolve(IndexListing.Kind.REPRO.page()), shown);
       index.finish(
           shown.status(),
           Stream.concat(Stream.of(shown.verdict()), shown.explanation().lines()).toList());
@@ -284,7 +284,7 @@ public final class SleepStallCommand implements Callable<Integer> {
     return answer.status() == Status.INVALID ? ExitCode.SUCCESS : ExitCode.of(answer.status());
   }
 
-  private void writePage(Path page, StallAnswer answer) throws IOException {
+  private void writePage(Path page, SleepStallVerdict answer) throws IOException {
     AtomicFile.write(
         page,
         new StallPage(

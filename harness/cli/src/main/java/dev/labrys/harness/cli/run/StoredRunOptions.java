@@ -8,10 +8,10 @@ import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.cluster.process.RemoteHost;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.DeploymentArgument;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.LatestRun;
-import dev.labrys.harness.cli.terminal.Printable;
 import dev.labrys.harness.cli.terminal.Terminal;
+import dev.labrys.harness.cli.terminal.TerminalEscaper;
 import dev.labrys.harness.engine.Drivers;
 import dev.labrys.harness.engine.Run;
 import dev.labrys.harness.engine.spec.ClusterPlan;
@@ -20,7 +20,7 @@ import dev.labrys.harness.engine.spec.SourcePaths;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.engine.store.RunSignature;
 import dev.labrys.harness.engine.store.UntrustedOptions;
-import dev.labrys.nemesis.Feasible;
+import dev.labrys.nemesis.FaultFeasibility;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.TimedFault;
 import java.io.IOException;
@@ -182,7 +182,8 @@ final class StoredRunOptions {
       Run.check(experiment, drivers);
     } catch (InvalidInputException | UnsupportedOperationException e) {
       throw CommandFailure.unavailable(
-          "the run cannot be repeated on this machine: " + Printable.line(Diagnosis.messageOf(e)));
+          "the run cannot be repeated on this machine: "
+              + TerminalEscaper.line(ErrorDiagnosis.messageOf(e)));
     }
     return experiment;
   }
@@ -191,7 +192,8 @@ final class StoredRunOptions {
   private Experiment portable(Experiment experiment, Terminal terminal, Drivers drivers)
       throws IOException {
     Capabilities capabilities = drivers.of(experiment.cluster()).capabilities();
-    if (Feasible.unsupported(experiment.nemesis().plan().faults(), capabilities).isEmpty()) {
+    if (FaultFeasibility.unsupported(experiment.nemesis().plan().faults(), capabilities)
+        .isEmpty()) {
       return experiment;
     }
     terminal.warn(
@@ -200,7 +202,7 @@ final class StoredRunOptions {
     List<TimedFault> possible = new ArrayList<>();
     Set<String> omitted = new TreeSet<>();
     for (TimedFault entry : folder(terminal).injectedFaults().timedFaults()) {
-      Feasible.unsupported(List.of(entry.fault()), capabilities).stream()
+      FaultFeasibility.unsupported(List.of(entry.fault()), capabilities).stream()
           .findFirst()
           .ifPresentOrElse(
               fault -> omitted.add(entry.fault().kind() + ": " + fault.reason()),
@@ -223,7 +225,7 @@ final class StoredRunOptions {
           run + " tested a running cluster: specify its cluster file with --system FILE");
     }
 
-    ClusterFile file = ClusterCheck.read(terminal, system).running().orElseThrow();
+    ClusterFile file = ExistingClusterInspector.read(terminal, system).running().orElseThrow();
     return ClusterPlan.of(file, stored.ownSettings()).withJava(stored.java());
   }
 
@@ -246,7 +248,8 @@ final class StoredRunOptions {
   private void requireTrust(List<String> untrusted) {
     if (!untrusted.isEmpty()) {
       StringBuilder message = new StringBuilder(run + " has options that can execute code:\n");
-      untrusted.forEach(option -> message.append("  ").append(Printable.line(option)).append('\n'));
+      untrusted.forEach(
+          option -> message.append("  ").append(TerminalEscaper.line(option)).append('\n'));
       throw CommandFailure.usage(message + "If you trust them, add --trust.");
     }
   }

@@ -3,7 +3,7 @@ package dev.labrys.harness.cli.run;
 import dev.labrys.checker.result.Conclusion;
 import dev.labrys.harness.cli.output.CampaignScreen;
 import dev.labrys.harness.cli.terminal.CommandFailure;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.Drivers;
@@ -13,8 +13,8 @@ import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.explain.ReportWriter;
-import dev.labrys.harness.report.Layout;
-import dev.labrys.harness.search.campaign.Survival;
+import dev.labrys.harness.report.TerminalLayout;
+import dev.labrys.harness.search.campaign.GrayFailureSurvival;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.nemesis.liveness.GrayFailure;
@@ -138,7 +138,7 @@ public final class SurviveCommand implements Callable<Integer> {
     Experiment experiment;
     try {
       experiment =
-          Survival.experiment(
+          GrayFailureSurvival.experiment(
               cluster,
               failure,
               drivers.of(cluster).capabilities(),
@@ -146,7 +146,7 @@ public final class SurviveCommand implements Callable<Integer> {
               Optional.ofNullable(maxOutage));
     } catch (UnsupportedOperationException e) {
       terminal.say(ROW.formatted(failure, promised, "", "", "", "not tested") + "\n");
-      note(failure, Diagnosis.messageOf(e));
+      note(failure, ErrorDiagnosis.messageOf(e));
       return selected.isEmpty() ? Optional.empty() : Optional.of(ExitCode.UNAVAILABLE);
     }
     Run run =
@@ -163,15 +163,15 @@ public final class SurviveCommand implements Callable<Integer> {
       ReportWriter.write(run.folder(), result);
     }
     Conclusion conclusion = result.conclusion();
-    Optional<Survival> survival = Survival.of(result.record());
+    Optional<GrayFailureSurvival> survival = GrayFailureSurvival.of(result.record());
 
     ExitCode code = ExitCode.of(conclusion.status());
     terminal.say(
         ROW.formatted(
                 failure,
                 promised,
-                survival.map(Survival::describeOutage).orElse(""),
-                survival.map(Survival::describeLatency).orElse(""),
+                survival.map(GrayFailureSurvival::describeOutage).orElse(""),
+                survival.map(GrayFailureSurvival::describeLatency).orElse(""),
                 survival.map(each -> Long.toString(each.elections())).orElse(""),
                 code.word())
             + "\n");
@@ -184,8 +184,8 @@ public final class SurviveCommand implements Callable<Integer> {
 
   private void note(GrayFailure failure, String text) {
     notes.add(
-        new Layout(terminal.style())
-            .paragraph(Layout.Tone.NORMAL, "  ", failure + ": " + text)
+        new TerminalLayout(terminal.style())
+            .paragraph(TerminalLayout.Tone.NORMAL, "  ", failure + ": " + text)
             .toString());
   }
 }

@@ -3,7 +3,7 @@ package dev.labrys.harness.cli.run;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.Drivers;
@@ -62,7 +62,7 @@ public final class SystemsCommand implements Callable<Integer> {
           .check();
       return List.of();
     } catch (SystemMissingException e) {
-      return List.of(Diagnosis.messageOf(e));
+      return List.of(ErrorDiagnosis.messageOf(e));
     } catch (InvalidInputException e) {
       // The system needs a setting, such as a path. Its description already says so.
       return List.of();

@@ -5,13 +5,13 @@ import dev.labrys.harness.cli.output.CampaignScreen;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.suite.ByteSize;
 import dev.labrys.harness.suite.Suite;
+import dev.labrys.harness.suite.results.IndexRowUpdater;
 import dev.labrys.harness.suite.results.Merge;
 import dev.labrys.harness.suite.results.Night;
 import dev.labrys.harness.suite.results.Nights;
 import dev.labrys.harness.suite.results.Results;
 import dev.labrys.harness.suite.results.ResultsFolder;
 import dev.labrys.harness.suite.results.ResultsPublisher;
-import dev.labrys.harness.suite.results.TestIndex;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ public final class MergeCommand implements Callable<Integer> {
       description =
           "Directory in which to save the failing runs and the summary. Default:"
               + " ${DEFAULT-VALUE}.")
-  private String out = TestIndex.DEFAULT_DIRECTORY;
+  private String out = IndexRowUpdater.DEFAULT_DIRECTORY;
 
   @Option(
       names = "--job",

@@ -4,8 +4,8 @@ import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.ExitCode;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.spec.KnownFinding;
-import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.Summary;
+import dev.labrys.harness.report.TerminalLayout;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.suite.Suite;
 import dev.labrys.harness.suite.results.Nights;
@@ -98,10 +98,10 @@ public final class SuiteAcceptCommand implements Callable<Integer> {
       terminal.say("A night like the last one would now be valid.");
       return;
     }
-    Layout text =
-        new Layout(terminal.style())
+    TerminalLayout text =
+        new TerminalLayout(terminal.style())
             .paragraph(
-                Layout.Tone.WARNING,
+                TerminalLayout.Tone.WARNING,
                 "",
                 "The suite will stay red: a night like the last one would be %s."
                     .formatted(last.status().word()));

@@ -6,8 +6,8 @@ import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.suite.Suite;
+import dev.labrys.harness.suite.results.IndexRowUpdater;
 import dev.labrys.harness.suite.results.Nights;
-import dev.labrys.harness.suite.results.TestIndex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class SuiteCommand {
       paramLabel = "DIR",
       scope = ScopeType.INHERIT,
       description = "Directory that holds the results of suite runs. Default: ${DEFAULT-VALUE}.")
-  private String out = TestIndex.DEFAULT_DIRECTORY;
+  private String out = IndexRowUpdater.DEFAULT_DIRECTORY;
 
   String out() {
     return out;

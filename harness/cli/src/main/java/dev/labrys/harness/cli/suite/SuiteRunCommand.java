@@ -7,7 +7,7 @@ import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.harness.cli.output.CampaignScreen;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.DeploymentArgument;
-import dev.labrys.harness.cli.terminal.Diagnosis;
+import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
 import dev.labrys.harness.cli.terminal.ShardArgument;
 import dev.labrys.harness.cli.terminal.Terminal;
 import dev.labrys.harness.engine.Drivers;
@@ -165,9 +165,9 @@ public final class SuiteRunCommand implements Callable<Integer> {
     } catch (ContainersUnavailable e) {
       throw CommandFailure.unavailable(
           "%s%nTo run the nodes as processes instead: %s suite run %s --deploy processes"
-              .formatted(Diagnosis.messageOf(e), ReplayCommands.launcher(), file));
+              .formatted(ErrorDiagnosis.messageOf(e), ReplayCommands.launcher(), file));
     } catch (SystemMissingException | UnsupportedOperationException e) {
-      throw CommandFailure.unavailable(Diagnosis.messageOf(e));
+      throw CommandFailure.unavailable(ErrorDiagnosis.messageOf(e));
     }
     List<Part> parts = run.results().parts();
     long real =

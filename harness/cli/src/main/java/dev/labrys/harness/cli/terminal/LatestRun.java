@@ -2,8 +2,8 @@ package dev.labrys.harness.cli.terminal;
 
 import dev.labrys.checker.Status;
 import dev.labrys.harness.engine.store.RunFolder;
-import dev.labrys.harness.report.Listing;
-import dev.labrys.harness.suite.results.TestIndex;
+import dev.labrys.harness.report.IndexListing;
+import dev.labrys.harness.suite.results.IndexRowUpdater;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -23,10 +23,10 @@ public final class LatestRun {
         terminal, "invalid ", listing -> listing.verdict().equals(Optional.of(Status.INVALID)));
   }
 
-  private static String find(Terminal terminal, String adjective, Predicate<Listing> filter) {
-    Path directory = terminal.path(TestIndex.DEFAULT_DIRECTORY).toAbsolutePath().normalize();
+  private static String find(Terminal terminal, String adjective, Predicate<IndexListing> filter) {
+    Path directory = terminal.path(IndexRowUpdater.DEFAULT_DIRECTORY).toAbsolutePath().normalize();
     Path run =
-        TestIndex.list(directory).entrySet().stream()
+        IndexRowUpdater.list(directory).entrySet().stream()
             .filter(test -> filter.test(test.getValue()))
             .flatMap(test ->
                 Stream.concat(
@@ -39,7 +39,7 @@ public final class LatestRun {
             .orElseThrow(() ->
                 CommandFailure.usage(
                     "there is no saved %srun in ./%s: name one as an argument"
-                        .formatted(adjective, TestIndex.DEFAULT_DIRECTORY)));
+                        .formatted(adjective, IndexRowUpdater.DEFAULT_DIRECTORY)));
     terminal.warn("labrys: using %s, from the latest %stest%n".formatted(run, adjective));
     return run.toString();
   }

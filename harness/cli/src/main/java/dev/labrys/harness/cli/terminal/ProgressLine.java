@@ -32,7 +32,7 @@ public final class ProgressLine {
                 "-".repeat(BAR_WIDTH - filled),
                 done,
                 total,
-                truncate(Printable.line(name))));
+                truncate(TerminalEscaper.line(name))));
   }
 
   /// Replaces the line with `text`.

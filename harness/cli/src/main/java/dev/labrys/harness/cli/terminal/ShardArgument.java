@@ -12,7 +12,7 @@ public final class ShardArgument implements ITypeConverter<Shard> {
     try {
       return Shard.parse(text);
     } catch (InvalidInputException e) {
-      throw new TypeConversionException(Diagnosis.messageOf(e));
+      throw new TypeConversionException(ErrorDiagnosis.messageOf(e));
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.labrys.harness.cli.terminal;
 
 import dev.labrys.harness.engine.spec.ClusterSelection;
-import dev.labrys.harness.report.Layout;
+import dev.labrys.harness.report.TerminalLayout;
 import dev.labrys.harness.systemfile.Systems;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// The standard streams of a command, with the features of the terminal. Text is escaped here
-/// ([Printable]).
+/// ([TerminalEscaper]).
 public final class Terminal {
   private static final int SHUTDOWN_TIMEOUT_SECONDS = 30;
 
@@ -123,7 +123,7 @@ public final class Terminal {
     try {
       return directory.resolve(name);
     } catch (InvalidPathException e) {
-      throw CommandFailure.usage("%s: %s".formatted(name, Diagnosis.messageOf(e)));
+      throw CommandFailure.usage("%s: %s".formatted(name, ErrorDiagnosis.messageOf(e)));
     }
   }
 
@@ -171,8 +171,8 @@ public final class Terminal {
     return features.contains(Feature.PROGRESS);
   }
 
-  public Layout.Style style() {
-    return new Layout.Style(width, supportsColor(), isVerbose);
+  public TerminalLayout.Style style() {
+    return new TerminalLayout.Style(width, supportsColor(), isVerbose);
   }
 
   public void setVerbose() {
@@ -181,16 +181,16 @@ public final class Terminal {
 
   /// Prints data, such as JSON or a script, to standard output. It is escaped, but not wrapped.
   public void print(String text) {
-    printAsIs(Printable.of(text));
+    printAsIs(TerminalEscaper.of(text));
   }
 
-  public void print(Layout layout) {
-    printAsIs(Printable.withoutCommands(layout.toString()));
+  public void print(TerminalLayout layout) {
+    printAsIs(TerminalEscaper.withoutCommands(layout.toString()));
   }
 
   /// Prints whole lines of prose or of a table to standard output, wrapped to the terminal's width.
   public void say(String lines) {
-    print(new Layout(style()).text(lines));
+    print(new TerminalLayout(style()).text(lines));
   }
 
   /// Prints text to standard output that is already escaped.
@@ -203,15 +203,15 @@ public final class Terminal {
   /// Prints whole lines to standard error, wrapped to the terminal's width.
   public synchronized void warn(String lines) {
     showStatus(List.of());
-    Layout layout = new Layout(style());
+    TerminalLayout layout = new TerminalLayout(style());
     for (String line : lines.lines().toList()) {
       if (line.startsWith(PREFIX)) {
-        layout.paragraph(Layout.Tone.NORMAL, PREFIX, line.substring(PREFIX.length()));
+        layout.paragraph(TerminalLayout.Tone.NORMAL, PREFIX, line.substring(PREFIX.length()));
       } else {
         layout.text(line + "\n");
       }
     }
-    streams.err().print(Printable.withoutCommands(layout.toString()));
+    streams.err().print(TerminalEscaper.withoutCommands(layout.toString()));
     streams.err().flush();
   }
 
@@ -223,7 +223,7 @@ public final class Terminal {
     }
     StringBuilder drawing = new StringBuilder(CURSOR_UP.repeat(statusLines)).append(CLEAR_BELOW);
     for (String text : lines) {
-      String line = Printable.line(text);
+      String line = TerminalEscaper.line(text);
       drawing
           .append(line.length() < width ? line : line.substring(0, width - 2) + "…")
           .append('\n');
@@ -270,7 +270,7 @@ public final class Terminal {
 
   /// Prints the stack trace of an error if enabled. Otherwise, for an internal error, explains how
   /// to get one.
-  public void trace(Diagnosis diagnosis, Throwable error) {
+  public void trace(ErrorDiagnosis diagnosis, Throwable error) {
     if ("1".equals(environment.get("LABRYS_DEBUG"))) {
       StringWriter trace = new StringWriter();
       error.printStackTrace(new PrintWriter(trace));

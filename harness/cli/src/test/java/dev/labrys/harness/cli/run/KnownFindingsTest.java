@@ -10,12 +10,12 @@ import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.Samples;
 import dev.labrys.harness.engine.SimulatedRun;
-import dev.labrys.harness.engine.spec.Circumstances;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.HuntContext;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.engine.spec.KnownFindings;
+import dev.labrys.harness.engine.spec.ViolationCircumstances;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -127,7 +127,7 @@ final class KnownFindingsTest {
             new KnownFindings("", List.of(entry))
                 .match(
                     crash,
-                    new Circumstances(
+                    new ViolationCircumstances(
                         reported, new TreeMap<>(), new TreeSet<>(Set.of("cut", "kill"))))
                 .isPresent())
         .isEqualTo(matches);
@@ -141,13 +141,14 @@ final class KnownFindingsTest {
             KnownFinding.of(new KnownFindings("etcd", List.of()).id(crash), "#1", LocalDate.MAX));
     KnownFindings known = new KnownFindings("etcd", entries);
 
-    assertThat(known.match(crash, Circumstances.UNKNOWN)).isPresent();
+    assertThat(known.match(crash, ViolationCircumstances.UNKNOWN)).isPresent();
     assertThat(known.without(crash).entries()).isEmpty();
-    assertThat(new KnownFindings("nats", entries).match(crash, Circumstances.UNKNOWN)).isEmpty();
+    assertThat(new KnownFindings("nats", entries).match(crash, ViolationCircumstances.UNKNOWN))
+        .isEmpty();
     assertThat(
             List.of(
                 new Violation("p", Violation.Kind.CRASH, List.of(), 0, "", "restore"),
                 new Violation("p", Violation.Kind.LOST_WRITE, List.of(), 0, "", "commit")))
-        .noneMatch(other -> known.match(other, Circumstances.UNKNOWN).isPresent());
+        .noneMatch(other -> known.match(other, ViolationCircumstances.UNKNOWN).isPresent());
   }
 }

@@ -18,8 +18,8 @@ import dev.labrys.harness.engine.spec.LinkPlan;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.engine.store.RunStore;
 import dev.labrys.harness.engine.store.UntrustedOptions;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.harness.search.scenario.Swarm;
 import dev.labrys.nemesis.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,7 +100,7 @@ final class ReplayCommandTest {
   void onlyTheSettingsThatABuiltInSystemDeclaresAreTrusted() throws IOException {
     ClusterPlan cluster = new ClusterPlan("etcd-raft", Deployment.SIMULATION, 3, Settings.NONE);
     ClusterPlan drawn =
-        new Swarm(cluster, OptionalInt.empty(), Capabilities.all())
+        new ScenarioSwarm(cluster, OptionalInt.empty(), Capabilities.all())
             .draw(Scenarios.named("mixed"), 1)
             .cluster();
     store(drawn.overriding(Settings.of("pre-vote=$(evil)")));

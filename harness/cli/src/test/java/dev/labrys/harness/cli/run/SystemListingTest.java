@@ -3,7 +3,7 @@ package dev.labrys.harness.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Capability;
-import dev.labrys.cluster.machine.MachineConditions;
+import dev.labrys.cluster.machine.NodeConditionInjector;
 import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.nemesis.FaultKind;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class SystemListingTest {
   @Test
   void explainsMachineDependentFaults() throws IOException {
     Optional<String> reason =
-        MachineConditions.probe().unsupportedReason(Capability.LOSE_UNSYNCED_WRITES);
+        NodeConditionInjector.probe().unsupportedReason(Capability.LOSE_UNSYNCED_WRITES);
 
     assertThat(list("labrys-raft").get(reason.isEmpty() ? 0 : 1)).contains("  power-loss ");
   }

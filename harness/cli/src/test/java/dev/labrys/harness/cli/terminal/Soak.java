@@ -5,7 +5,7 @@ import dev.labrys.harness.cli.AbandonedRun;
 import dev.labrys.harness.cli.Labrys;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.engine.store.RunStore;
-import dev.labrys.harness.suite.results.TestIndex;
+import dev.labrys.harness.suite.results.IndexRowUpdater;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.FaultKind;
 import java.io.IOException;
@@ -112,7 +112,7 @@ public final class Soak {
     RunStore.deleteUnstarted(machine.resolve("runs"), Instant.now().plus(RunStore.STARTUP_GRACE));
     RunStore.prune(RunStore.list(machine.resolve("runs")), 0);
     // The index of all runs is meant to outlast them.
-    Files.deleteIfExists(machine.resolve("runs").resolve(TestIndex.PAGE));
+    Files.deleteIfExists(machine.resolve("runs").resolve(IndexRowUpdater.PAGE));
     inspection.requireNoFiles();
     counts.merge(end, 1, Integer::sum);
     if (hasInjectedFault) {

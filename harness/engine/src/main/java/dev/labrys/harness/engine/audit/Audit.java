@@ -1,7 +1,7 @@
 package dev.labrys.harness.engine.audit;
 
 import dev.labrys.checker.isolation.Level;
-import dev.labrys.checker.run.audit.ReplicaCheck;
+import dev.labrys.checker.run.audit.ReplicaAuditCheck;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
@@ -236,7 +236,7 @@ public final class Audit {
     }
     List<NodeId> suspects = new ArrayList<>();
     for (NodeId node : probeOnce(nodes, reads)) {
-      BooleanSupplier isCleared = () -> !ReplicaCheck.mustPassProbe(events, node.name());
+      BooleanSupplier isCleared = () -> !ReplicaAuditCheck.mustPassProbe(events, node.name());
       if (!isCleared.getAsBoolean()
           && !probe(node, reads, retryBudget(REPLICA_BOUNDS).until(isCleared))
           && !isCleared.getAsBoolean()) {
@@ -247,7 +247,7 @@ public final class Audit {
       // A suspect is at fault only if the others still serve reads.
       probeOnce(nodes, reads);
       suspects.stream()
-          .filter(node -> !ReplicaCheck.mustPassProbe(events, node.name()))
+          .filter(node -> !ReplicaAuditCheck.mustPassProbe(events, node.name()))
           .forEach(nodes::add);
     }
     cluster.leader().filter(nodes::remove).ifPresent(nodes::addFirst);

@@ -12,7 +12,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.harness.engine.LinkControl;
+import dev.labrys.harness.engine.BypassControl;
 import dev.labrys.harness.engine.RealDriver;
 import dev.labrys.harness.engine.StartedCluster;
 import dev.labrys.harness.engine.spec.ClusterPlan;
@@ -165,7 +165,7 @@ public final class SystemCheck {
 
   /// Checks that the nodes replicate through the links that faults cut.
   private void checkPartition() throws IOException {
-    Map<DirectedLink, LinkState> cut = LinkControl.isolating(cluster.nodes(), cluster);
+    Map<DirectedLink, LinkState> cut = BypassControl.isolating(cluster.nodes(), cluster);
     cluster.network(cut);
     boolean isAcknowledged = false;
     for (NodeId node : cluster.nodes()) {
@@ -357,7 +357,7 @@ public final class SystemCheck {
         injectFaults(
             Capability.CUT_LINKS,
             fallback,
-            node -> cluster.network(LinkControl.isolating(List.of(node), cluster)),
+            node -> cluster.network(BypassControl.isolating(List.of(node), cluster)),
             _ -> cluster.network(Map.of()));
         injectFaults(
             Capability.PAUSE,

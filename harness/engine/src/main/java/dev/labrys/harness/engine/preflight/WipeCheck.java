@@ -12,7 +12,7 @@ import dev.labrys.cluster.Program;
 import dev.labrys.cluster.RealTimeline;
 import dev.labrys.cluster.container.ComposeCluster;
 import dev.labrys.cluster.host.Await;
-import dev.labrys.cluster.host.BestEffort;
+import dev.labrys.cluster.host.TryAll;
 import dev.labrys.harness.engine.ProgramConnector;
 import dev.labrys.harness.engine.StartedCluster;
 import dev.labrys.harness.engine.TimedTask;
@@ -192,7 +192,7 @@ final class WipeCheck {
       starts.forEach(TimedTask::interrupt);
       throw new InterruptedIOException("interrupted");
     }
-    BestEffort.forEach(starts, TimedTask::result);
+    TryAll.forEach(starts, TimedTask::result);
   }
 
   /// Returns the results of the reads that succeed within ten election timeouts.

@@ -4,10 +4,10 @@ import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Hazard;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
 import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.cluster.SystemSettings;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -15,10 +15,10 @@ import dev.labrys.cluster.container.Image;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.cluster.process.RemoteHost;
-import dev.labrys.harness.systemfile.Fixes;
+import dev.labrys.harness.systemfile.EnabledFixes;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
+import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.FaultEffect;
@@ -55,14 +55,14 @@ import java.util.stream.Stream;
 /// @param java the Java code that was chosen besides that of the system file
 /// @param hosts the machines on which the nodes run as processes; empty for this one
 public record ClusterPlan(
-    Named<SystemUnderTest> namedSystem,
+    LazyNamedSystem<SystemUnderTest> namedSystem,
     Deployment deployment,
     int nodes,
     Settings settings,
     LinkPlan links,
     String image,
     Optional<ClusterFile> running,
-    List<JavaCode> java,
+    List<UserJavaCode> java,
     List<RemoteHost.Name> hosts) {
 
   /// The maximum number of nodes.
@@ -116,7 +116,7 @@ public record ClusterPlan(
       String image,
       Optional<ClusterFile> running) {
     this(
-        new Named<>(system, Systems::named),
+        new LazyNamedSystem<>(system, Systems::named),
         deployment,
         nodes,
         settings,
@@ -224,13 +224,13 @@ public record ClusterPlan(
     return namedSystem.value();
   }
 
-  public Operations operations() {
+  public SupportedOperations operations() {
     return userCode().operations(tested().operations(deployment));
   }
 
   /// Returns the Java code of the system file, and that which was chosen.
-  public UserCode userCode() {
-    return new UserCode(Stream.concat(tested().java().stream(), java.stream()).toList());
+  public UserTestParts userCode() {
+    return new UserTestParts(Stream.concat(tested().java().stream(), java.stream()).toList());
   }
 
   /// Returns the first of the user's own workloads, or else the default of the system.
@@ -246,9 +246,10 @@ public record ClusterPlan(
   }
 
   /// Returns the fixes of known bugs that are switched on.
-  public Fixes fixes() {
+  public EnabledFixes fixes() {
     SystemUnderTest tested = tested();
-    return Fixes.of(tested.isPatchable() ? tested.resolve(settings) : Settings.NONE, tested.bugs());
+    return EnabledFixes.of(
+        tested.isPatchable() ? tested.resolve(settings) : Settings.NONE, tested.bugs());
   }
 
   /// Returns the maximum election timeout of the system.
@@ -470,7 +471,7 @@ public record ClusterPlan(
   }
 
   /// Returns a copy with the given Java code.
-  public ClusterPlan withJava(List<JavaCode> code) {
+  public ClusterPlan withJava(List<UserJavaCode> code) {
     return new ClusterPlan(
         namedSystem, deployment, nodes, settings, links, image, running, code, hosts);
   }

@@ -12,7 +12,7 @@ import dev.labrys.cluster.kubernetes.Pods;
 import dev.labrys.cluster.process.RemoteHost;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
+import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ public record ClusterSelection(
     Settings settings,
     LinkPlan links,
     String image,
-    List<JavaCode> java,
+    List<UserJavaCode> java,
     List<RemoteHost.Name> hosts) {
   public static final int DEFAULT_NODES = 5;
 
@@ -72,7 +72,7 @@ public record ClusterSelection(
             .optional("links", yaml -> YamlFields.parse(yaml, LinkPlan::parse))
             .orElse(new LinkPlan.Automatic()),
         fields.optional("image", YamlFields::text).orElse(""),
-        oneOrMany(fields, "java").map(file -> JavaCode.parse(file, directory)).toList(),
+        oneOrMany(fields, "java").map(file -> UserJavaCode.parse(file, directory)).toList(),
         oneOrMany(fields, "hosts")
             .flatMap(list -> Stream.of(list.split(",", -1)))
             .map(RemoteHost.Name::parse)
@@ -146,11 +146,12 @@ public record ClusterSelection(
       return ClusterPlan.of(Pods.withNodes(ClusterFile.read(directory.resolve(system))), settings)
           .withJava(java);
     }
-    Named<SystemUnderTest> tested = new Named<>(Systems.resolve(system, directory), Systems::named);
+    LazyNamedSystem<SystemUnderTest> tested =
+        new LazyNamedSystem<>(Systems.resolve(system, directory), Systems::named);
     Deployment preferred =
         hosts.isEmpty() ? defaultDeployment.apply(tested.value()) : Deployment.PROCESSES;
-    UserCode code =
-        new UserCode(Stream.concat(tested.value().java().stream(), java.stream()).toList());
+    UserTestParts code =
+        new UserTestParts(Stream.concat(tested.value().java().stream(), java.stream()).toList());
     Deployment fallback =
         preferred == Deployment.SIMULATION && code.needsRealNodes()
             ? tested.value().realDeployment()

@@ -8,7 +8,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.cluster.process.RemoteHost;
-import dev.labrys.harness.systemfile.artifacts.JavaCode;
+import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.nemesis.Plan;
 import java.io.IOException;
@@ -55,7 +55,7 @@ public record ExperimentFile(
       String clusterPath,
       String clusterFile,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-          List<JavaCode> java,
+          List<UserJavaCode> java,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
           List<String> hosts,
       @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)

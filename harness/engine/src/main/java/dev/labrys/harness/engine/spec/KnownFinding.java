@@ -74,7 +74,7 @@ public record KnownFinding(
 
   private static String faultKind(Yaml yaml) {
     if (Situation.named(YamlFields.text(yaml)).isPresent()
-        || YamlFields.text(yaml).equals(Circumstances.SINGLE_NODE)) {
+        || YamlFields.text(yaml).equals(ViolationCircumstances.SINGLE_NODE)) {
       return YamlFields.text(yaml);
     }
     return Stream.of(FaultKind.values())
@@ -94,7 +94,7 @@ public record KnownFinding(
     }
   }
 
-  public boolean appliesIn(Circumstances circumstances) {
+  public boolean appliesIn(ViolationCircumstances circumstances) {
     return matchesVersion(circumstances.version())
         && set.keySet().stream().allMatch(name -> matchesSetting(name, circumstances))
         && circumstances.faults().containsAll(faults);
@@ -102,7 +102,7 @@ public record KnownFinding(
 
   /// Returns whether a setting has the required value. If nodes have different values, one match is
   /// enough.
-  private boolean matchesSetting(String name, Circumstances circumstances) {
+  private boolean matchesSetting(String name, ViolationCircumstances circumstances) {
     String actual = circumstances.settings().get(name);
     return actual != null
         && (actual.equals(set.get(name)) || Setting.valuesByNode(actual).contains(set.get(name)));

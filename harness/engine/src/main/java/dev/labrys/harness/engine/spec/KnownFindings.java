@@ -57,7 +57,7 @@ public record KnownFindings(String system, List<KnownFinding> entries) {
   }
 
   /// Returns the first entry that accepts the violations which a bug on record has caused.
-  public Optional<KnownFinding> matchCause(String bug, Circumstances circumstances) {
+  public Optional<KnownFinding> matchCause(String bug, ViolationCircumstances circumstances) {
     return entries.stream()
         .filter(entry -> namesCause(entry, bug))
         .filter(entry -> entry.appliesIn(circumstances))
@@ -77,10 +77,10 @@ public record KnownFindings(String system, List<KnownFinding> entries) {
   public Optional<KnownFinding> match(Violation violation, RunEvents events) {
     return entries.isEmpty()
         ? Optional.empty()
-        : match(violation, Circumstances.of(violation, events));
+        : match(violation, ViolationCircumstances.of(violation, events));
   }
 
-  public Optional<KnownFinding> match(Violation violation, Circumstances circumstances) {
+  public Optional<KnownFinding> match(Violation violation, ViolationCircumstances circumstances) {
     return entries.stream()
         .filter(entry -> names(entry, violation) && entry.appliesIn(circumstances))
         .findFirst();

@@ -1,7 +1,7 @@
 package dev.labrys.harness.engine.spec;
 
 import dev.labrys.checker.isolation.Level;
-import dev.labrys.cluster.Operations;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.workload.Workload;
 import dev.labrys.workload.WorkloadPlan;
@@ -14,7 +14,7 @@ import java.util.Optional;
 /// @param all the workloads that exist, including the user's own
 /// @param level what the system promises; empty for linearizability
 public record SupportedWorkloads(
-    String system, Operations operations, Workloads all, Optional<Level> level) {
+    String system, SupportedOperations operations, Workloads all, Optional<Level> level) {
   /// Returns the workloads of `cluster`, without building or starting it.
   public static SupportedWorkloads of(ClusterPlan cluster) {
     return new SupportedWorkloads(
@@ -28,13 +28,13 @@ public record SupportedWorkloads(
     return runningOn(operations).names();
   }
 
-  private Workloads runningOn(Operations offered) {
+  private Workloads runningOn(SupportedOperations offered) {
     return level.map(all.runningOn(offered)::checkableAt).orElseGet(() -> all.runningOn(offered));
   }
 
   /// Returns the workloads that test one of the system's own models.
   public List<String> own() {
-    return runningOn(new Operations(false, operations.models())).members().stream()
+    return runningOn(new SupportedOperations(false, operations.models())).members().stream()
         .map(Workload::name)
         .toList();
   }

@@ -8,7 +8,7 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.Judgment;
 import dev.labrys.checker.run.audit.AuditCheck;
-import dev.labrys.checker.run.consistency.LostWrites;
+import dev.labrys.checker.run.consistency.LostWriteFinder;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
@@ -98,7 +98,7 @@ final class AuditTest {
     }
 
     void assertLost(String replica, Long... keys) {
-      assertThat(LostWrites.of(record, results))
+      assertThat(LostWriteFinder.of(record, results))
           .hasSize(1)
           .hasEntrySatisfying(
               replica,
@@ -374,7 +374,7 @@ final class AuditTest {
     Audited audited = audit(_ -> lag(1, 1000));
 
     audited.assertViolation("stuck replica: n3", "did not catch up");
-    assertThat(LostWrites.of(audited.record(), audited.results())).isEmpty();
+    assertThat(LostWriteFinder.of(audited.record(), audited.results())).isEmpty();
   }
 
   @Test

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.cluster.Operations;
 import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
@@ -46,7 +46,7 @@ final class SupportedWorkloadsTest {
   void systemWithoutKeysRunsOnlyItsOwnWorkloads() {
     SupportedWorkloads supported =
         new SupportedWorkloads(
-            "x", Operations.of(List.of("queue")), Workloads.BUILT_IN, Optional.empty());
+            "x", SupportedOperations.of(List.of("queue")), Workloads.BUILT_IN, Optional.empty());
 
     assertThat(supported.own()).containsExactly("queue");
     assertThat(supported.contains("register")).isFalse();
@@ -57,7 +57,10 @@ final class SupportedWorkloadsTest {
   void misspelledOperationsAreAnError() {
     assertThatThrownBy(
             new SupportedWorkloads(
-                    "x", Operations.of(List.of("quue")), Workloads.BUILT_IN, Optional.empty())
+                    "x",
+                    SupportedOperations.of(List.of("quue")),
+                    Workloads.BUILT_IN,
+                    Optional.empty())
                 ::names)
         .hasMessageStartingWith("unknown entry 'quue' under 'operations'");
   }

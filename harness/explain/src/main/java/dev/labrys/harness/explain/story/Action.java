@@ -4,7 +4,7 @@ import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;
 import java.util.List;
 
-/// One thing that a node did in a [Moment]. [Actions] derives them.
+/// One thing that a node did in a [Moment]. [NodeActionDeriver] derives them.
 sealed interface Action {
   record Receives(Message message, long delayNanos, boolean isDuplicate) implements Action {}
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// - the context: the node's last restart, role, voters, snapshot and truncation.
 ///
 /// Edges that follow the same part of the state are short, and the others are long.
-record Dependencies(Execution execution) {
+record Dependencies(ReplayedExecution execution) {
   /// The length of an edge to a moment that a story must show together with its effect.
   static final int INSEPARABLE = 0;
 
@@ -145,7 +145,9 @@ record Dependencies(Execution execution) {
             .limit(1)
             .map(each -> edge(each, part, part instanceof Entry ? DIRECT : INDIRECT));
     return Stream.of(
-            new Causes(execution).of(moment).map(cause -> edge(cause, part, INSEPARABLE)),
+            new MomentCauseFinder(execution)
+                .of(moment)
+                .map(cause -> edge(cause, part, INSEPARABLE)),
             moment.handled().flatMap(message -> message(message, vertex)),
             loss(vertex),
             earlier,

@@ -38,8 +38,8 @@ final class FactSelector {
   private static final int MAX_FAILED_OPERATIONS = 100;
   private static final int MAX_COMPLAINTS = 3;
   private static final int MAX_OTHER_FAULTS = 2;
-  private static final Comparator<Line> CLOSEST_FIRST =
-      Comparator.comparingInt(Line::rank).thenComparingLong(line -> -line.nanos());
+  private static final Comparator<CandidateLine> CLOSEST_FIRST =
+      Comparator.comparingInt(CandidateLine::rank).thenComparingLong(line -> -line.nanos());
 
   /// If a run has no more faults than this, as after shrinking, each of them probably matters.
   private static final int FEW_FAULTS = 5;
@@ -57,13 +57,13 @@ final class FactSelector {
   /// to it.
   private static final Set<String> EXPLAINED_BY_STACKS = Set.of("No Deadlock", "No Busy Loop");
 
-  final Slice slice;
+  final CausalSlice slice;
   final List<Fact> notes = new ArrayList<>();
 
   private final Facts facts;
   private final Violation violation;
-  private final Execution execution;
-  private final List<Line> lines = new ArrayList<>();
+  private final ReplayedExecution execution;
+  private final List<CandidateLine> lines = new ArrayList<>();
   private final Map<Moment, Story.Kind> kinds = new HashMap<>();
   private final Map<Moment, List<Fact>> remarks = new HashMap<>();
 
@@ -71,7 +71,7 @@ final class FactSelector {
     this.facts = facts;
     this.violation = facts.violation();
     this.execution = facts.execution();
-    this.slice = new Slice(execution);
+    this.slice = new CausalSlice(execution);
     if (!EXPLAINED_BY_STACKS.contains(violation.property())) {
       addViolation();
       if (violation.kind().isLiveness() || !slice.indexes().isEmpty()) {
@@ -94,14 +94,17 @@ final class FactSelector {
 
   /// Returns the closest lines, in no particular order. Of equally close ones, the latest are kept,
   /// and a moment is kept together with its causes.
-  List<Line> steps() {
-    Set<Line> steps = new LinkedHashSet<>();
-    Causes causes = new Causes(execution);
-    for (Line line :
-        lines.stream().filter(line -> line.rank() <= Line.REMOTE).sorted(CLOSEST_FIRST).toList()) {
+  List<CandidateLine> steps() {
+    Set<CandidateLine> steps = new LinkedHashSet<>();
+    MomentCauseFinder causes = new MomentCauseFinder(execution);
+    for (CandidateLine line :
+        lines.stream()
+            .filter(line -> line.rank() <= CandidateLine.REMOTE)
+            .sorted(CLOSEST_FIRST)
+            .toList()) {
       List<Moment> needed =
           Optional.ofNullable(line.moment()).stream().flatMap(causes::of).toList();
-      List<Line> added =
+      List<CandidateLine> added =
           Stream.concat(
                   Stream.of(line), lines.stream().filter(other -> needed.contains(other.moment())))
               .filter(each -> !steps.contains(each))
@@ -136,10 +139,12 @@ final class FactSelector {
       addCycle(Math.max(0, violation.timeNanos() - LIVELOCK_NANOS));
     } else if (violation.kind() == Violation.Kind.HANG
         || violation.kind() == Violation.Kind.RESOURCE_EXHAUSTION) {
-      execution.lastActive().ifPresent(end -> slice.explain(end, List.of(), List.of(), Line.CAUSE));
+      execution
+          .lastActive()
+          .ifPresent(end -> slice.explain(end, List.of(), List.of(), CandidateLine.CAUSE));
       addVerdict();
     } else if (violation.kind() == Violation.Kind.DIVERGED_REPLICA) {
-      operations.forEach(write -> addOperation(write, Line.CAUSE));
+      operations.forEach(write -> addOperation(write, CandidateLine.CAUSE));
       addVerdict();
     } else if (!operations.isEmpty()) {
       for (int i = 0; i < operations.size(); i++) {
@@ -152,12 +157,12 @@ final class FactSelector {
         execution.moments().reversed().stream()
             .filter(Moment::isElected)
             .findFirst()
-            .ifPresent(election -> slice.add(election, Line.PROOF));
+            .ifPresent(election -> slice.add(election, CandidateLine.PROOF));
       }
       facts
           .lostWrite()
           .filter(write -> !operations.contains(write))
-          .ifPresent(write -> addOperation(write, Line.CAUSE));
+          .ifPresent(write -> addOperation(write, CandidateLine.CAUSE));
     } else {
       addBreach();
     }
@@ -174,7 +179,7 @@ final class FactSelector {
       candidates.stream()
           .filter(write -> write.input().equals(value))
           .findFirst()
-          .ifPresent(write -> addOperation(write, Line.RELATED));
+          .ifPresent(write -> addOperation(write, CandidateLine.RELATED));
     }
   }
 
@@ -191,18 +196,20 @@ final class FactSelector {
         .limit(MAX_FAILED_OPERATIONS)
         .filter(operation -> facts.attempts(operation).stream().anyMatch(slice::isAppended))
         .findFirst()
-        .ifPresent(operation -> addOperation(operation, Line.CAUSE));
+        .ifPresent(operation -> addOperation(operation, CandidateLine.CAUSE));
   }
 
   private void addOperation(Operation operation, int rank) {
-    Story.Kind kind = rank == Line.PROOF ? Story.Kind.VIOLATION : Story.Kind.EVENT;
+    Story.Kind kind = rank == CandidateLine.PROOF ? Story.Kind.VIOLATION : Story.Kind.EVENT;
     Optional<Moment> reply = slice.operation(facts.attempts(operation), rank);
     if (reply.isPresent()) {
-      slice.add(reply.get(), Line.PROOF);
-      kinds.merge(reply.get(), kind, (old, _) -> rank == Line.PROOF ? kind : old);
+      slice.add(reply.get(), CandidateLine.PROOF);
+      kinds.merge(reply.get(), kind, (old, _) -> rank == CandidateLine.PROOF ? kind : old);
       remark(reply.get(), facts.call(operation));
     } else {
-      lines.add(new Line(Line.PROOF, facts.endNanos(operation), 0, kind, facts.call(operation)));
+      lines.add(
+          new CandidateLine(
+              CandidateLine.PROOF, facts.endNanos(operation), 0, kind, facts.call(operation)));
     }
   }
 
@@ -212,14 +219,14 @@ final class FactSelector {
 
   /// Adds a violation that a single step proves.
   private void addBreach() {
-    Optional<Execution.Breach> breach = execution.breach(violation.property());
+    Optional<ReplayedExecution.Breach> breach = execution.breach(violation.property());
     // If the recording ends too early, its last event is not the violation.
     Optional<Moment> last =
         !execution.has(Feature.UNORDERED)
                 && execution.endNanos() == facts.originNanos() + violation.timeNanos()
             ? execution.lastActive()
             : Optional.empty();
-    Optional<Moment> found = breach.map(Execution.Breach::moment).or(() -> last);
+    Optional<Moment> found = breach.map(ReplayedExecution.Breach::moment).or(() -> last);
     if (found.isEmpty()) {
       addVerdict();
       return;
@@ -230,25 +237,28 @@ final class FactSelector {
       explain(breach.get());
     } else {
       // Nothing says what a crash depends on.
-      slice.explain(end, List.of(), List.of(end.after.log().lastIndex()), Line.PROOF);
+      slice.explain(end, List.of(), List.of(end.after.log().lastIndex()), CandidateLine.PROOF);
     }
     if (violation.kind() == Violation.Kind.CRASH) {
       remark(end, new Fact.Panic());
     }
   }
 
-  private void explain(Execution.Breach breach) {
+  private void explain(ReplayedExecution.Breach breach) {
     if (breach.read() != 0) {
-      slice.request(breach.read(), breach.moment(), Line.CAUSE);
+      slice.request(breach.read(), breach.moment(), CandidateLine.CAUSE);
     }
     slice.explain(
-        breach.moment(), breach.violation().nodes(), breach.violation().indexes(), Line.PROOF);
+        breach.moment(),
+        breach.violation().nodes(),
+        breach.violation().indexes(),
+        CandidateLine.PROOF);
   }
 
   private void addVerdict() {
     lines.add(
-        new Line(
-            Line.PROOF,
+        new CandidateLine(
+            CandidateLine.PROOF,
             violation.timeNanos(),
             0,
             Story.Kind.VIOLATION,
@@ -266,7 +276,7 @@ final class FactSelector {
     cycle
         .steps()
         .forEach((moment, alike) -> {
-          slice.ranks().put(moment, Line.CAUSE);
+          slice.ranks().put(moment, CandidateLine.CAUSE);
           kinds.put(moment, Story.Kind.REPEATED);
           remark(moment, new Fact.Repetition(alike, StuckCycle.isUnchanging(alike)));
         });
@@ -297,7 +307,7 @@ final class FactSelector {
             moment -> moment.sends(Summary::isRequest),
             moment -> moment.receives(Summary.Kind.APPEND_REQUEST))
         .flatMap(test -> sinceStart.stream().filter(test).limit(1))
-        .forEach(moment -> slice.ranks().merge(moment, Line.RELATED, Math::min));
+        .forEach(moment -> slice.ranks().merge(moment, CandidateLine.RELATED, Math::min));
   }
 
   private void addMoment(Moment moment, int rank) {
@@ -311,8 +321,8 @@ final class FactSelector {
             : new Fact.Step(
                 moment, slice.actions(moment, !isKey), remarks.getOrDefault(moment, List.of()));
     lines.add(
-        new Line(
-            isKey && kind != Story.Kind.REPEATED ? Line.ESSENTIAL : rank,
+        new CandidateLine(
+            isKey && kind != Story.Kind.REPEATED ? CandidateLine.ESSENTIAL : rank,
             nanos,
             moment.node,
             kind,
@@ -321,9 +331,10 @@ final class FactSelector {
 
   /// Adds the faults that were active during the steps, or shortly before them.
   private void addFaults() {
-    List<Line> core = lines.stream().filter(line -> line.rank() <= Line.RELATED).toList();
-    long from = core.stream().mapToLong(Line::nanos).min().orElseThrow();
-    long end = core.stream().mapToLong(Line::nanos).max().orElseThrow();
+    List<CandidateLine> core =
+        lines.stream().filter(line -> line.rank() <= CandidateLine.RELATED).toList();
+    long from = core.stream().mapToLong(CandidateLine::nanos).min().orElseThrow();
+    long end = core.stream().mapToLong(CandidateLine::nanos).max().orElseThrow();
     if (!facts.hasSteps() || execution.has(Feature.UNORDERED)) {
       addTriggeredCrashes(from, end);
     }
@@ -332,12 +343,14 @@ final class FactSelector {
     List<Fact.FaultChange> changes = facts.faults().changes(end, execution.newNodes);
     for (Fact.FaultChange change : changes) {
       if (!isRedundant(change)) {
-        int rank = isOnlyFault ? Line.ESSENTIAL : rank(change.recorded(), core, from);
+        int rank = isOnlyFault ? CandidateLine.ESSENTIAL : rank(change.recorded(), core, from);
         // Without steps, nothing shows which fault matters, so one kind must not hide the others.
-        if (rank == Line.BACKGROUND && !facts.hasSteps() && isInSeries(change, changes, from)) {
-          rank = Line.REMOTE;
+        if (rank == CandidateLine.BACKGROUND
+            && !facts.hasSteps()
+            && isInSeries(change, changes, from)) {
+          rank = CandidateLine.REMOTE;
         }
-        lines.add(new Line(rank, change.nanos(), 0, Story.Kind.FAULT, change));
+        lines.add(new CandidateLine(rank, change.nanos(), 0, Story.Kind.FAULT, change));
       }
     }
   }
@@ -367,7 +380,7 @@ final class FactSelector {
     }
     if (change.fault().kind() == FaultKind.SNAPSHOT
         && lines.stream()
-            .map(Line::moment)
+            .map(CandidateLine::moment)
             .anyMatch(moment ->
                 moment != null
                     && moment.input instanceof Input.TakeSnapshot
@@ -377,10 +390,10 @@ final class FactSelector {
     return change.isHealing() && !fault.has(FaultEffect.STOPS_PROCESS, FaultEffect.PAUSES_PROCESS);
   }
 
-  private int rank(RecordedFault fault, List<Line> core, long fromNanos) {
+  private int rank(RecordedFault fault, List<CandidateLine> core, long fromNanos) {
     boolean isInstant = fault.has(FaultEffect.INSTANTANEOUS);
     long endNanos = isInstant ? fault.startNanos() : fault.healedNanos();
-    List<Line> during =
+    List<CandidateLine> during =
         core.stream()
             .filter(line -> fault.startNanos() <= line.nanos() && line.nanos() <= endNanos)
             .toList();
@@ -389,28 +402,28 @@ final class FactSelector {
       boolean affectsProof =
           during.stream()
               .anyMatch(line ->
-                  line.rank() <= Line.PROOF
+                  line.rank() <= CandidateLine.PROOF
                       && (line.node() == 0 || fault.targets(facts.name(line.node()))));
-      return affectsProof || !facts.hasSteps() ? Line.RELATED : Line.BACKGROUND;
+      return affectsProof || !facts.hasSteps() ? CandidateLine.RELATED : CandidateLine.BACKGROUND;
     }
     boolean isRecent =
         endNanos >= fromNanos - (isInstant || facts.hasSteps() ? 0 : AFTERMATH_NANOS);
-    return (isRecent ? Line.BACKGROUND : Line.REMOTE)
+    return (isRecent ? CandidateLine.BACKGROUND : CandidateLine.REMOTE)
         + (facts.hasSteps() && facts.events().faults().size() > FEW_FAULTS ? 1 : 0);
   }
 
   private boolean shows(Predicate<Moment> test) {
     return lines.stream()
-        .filter(line -> line.rank() <= Line.RELATED)
-        .map(Line::moment)
+        .filter(line -> line.rank() <= CandidateLine.RELATED)
+        .map(CandidateLine::moment)
         .filter(Objects::nonNull)
         .anyMatch(test);
   }
 
   private boolean showsCrashOrStart(long nanos) {
     return lines.stream()
-        .filter(line -> line.nanos() == nanos && line.rank() <= Line.REMOTE)
-        .map(Line::moment)
+        .filter(line -> line.nanos() == nanos && line.rank() <= CandidateLine.REMOTE)
+        .map(CandidateLine::moment)
         .anyMatch(moment -> moment != null && (moment.isCrash() || moment.isStart()));
   }
 
@@ -421,8 +434,8 @@ final class FactSelector {
       String node = fired.entry().node();
       if (nanos <= end && !showsCrashOrStart(nanos)) {
         lines.add(
-            new Line(
-                nanos >= from - AFTERMATH_NANOS ? Line.RELATED : Line.REMOTE,
+            new CandidateLine(
+                nanos >= from - AFTERMATH_NANOS ? CandidateLine.RELATED : CandidateLine.REMOTE,
                 nanos,
                 0,
                 Story.Kind.FAULT,
@@ -446,8 +459,8 @@ final class FactSelector {
         .findFirst()
         .ifPresent(exit ->
             lines.add(
-                new Line(
-                    Line.CAUSE,
+                new CandidateLine(
+                    CandidateLine.CAUSE,
                     exit.nanos(),
                     facts.number(exit.entry().node()),
                     Story.Kind.EVENT,
@@ -457,8 +470,10 @@ final class FactSelector {
   private void addLosses() {
     execution.losses.forEach((start, changes) ->
         lines.add(
-            new Line(
-                violation.nodes().contains(facts.name(start.node)) ? Line.CAUSE : Line.RELATED,
+            new CandidateLine(
+                violation.nodes().contains(facts.name(start.node))
+                    ? CandidateLine.CAUSE
+                    : CandidateLine.RELATED,
                 start.nanos - facts.originNanos(),
                 0,
                 Story.Kind.FAULT,
@@ -469,8 +484,8 @@ final class FactSelector {
   private void addLeaders() {
     long from =
         lines.stream()
-            .filter(line -> line.rank() <= Line.PROOF)
-            .mapToLong(Line::nanos)
+            .filter(line -> line.rank() <= CandidateLine.PROOF)
+            .mapToLong(CandidateLine::nanos)
             .min()
             .orElseThrow();
     List<RunReport.LeaderTerm> terms =
@@ -482,13 +497,13 @@ final class FactSelector {
     for (int i = 0; i < terms.size(); i++) {
       RunReport.LeaderTerm term = terms.get(i);
       boolean isCurrent = i + 2 >= terms.size() || terms.get(i + 1).interval().fromNanos() >= from;
-      int rank = isCurrent ? Line.RELATED : Line.REMOTE;
+      int rank = isCurrent ? CandidateLine.RELATED : CandidateLine.REMOTE;
       Fact leader = new Fact.Leader(term.node(), term.term());
       if (seen.add(leader)) {
         lines.add(
-            new Line(
+            new CandidateLine(
                 i == terms.size() - 1 && violation.kind() == Violation.Kind.STALE_READ
-                    ? Line.PROOF
+                    ? CandidateLine.PROOF
                     : rank,
                 term.interval().fromNanos(),
                 facts.number(term.node()),
@@ -500,10 +515,10 @@ final class FactSelector {
 
   /// A reader would otherwise take the steps for those of a healthy cluster.
   private void noteOtherFaults() {
-    List<Line> steps = steps();
+    List<CandidateLine> steps = steps();
     List<Fact.FaultChange> omitted =
         lines.stream()
-            .filter(line -> line.rank() <= Line.REMOTE && !steps.contains(line))
+            .filter(line -> line.rank() <= CandidateLine.REMOTE && !steps.contains(line))
             .sorted(CLOSEST_FIRST)
             .<Fact.FaultChange>mapMulti((line, changes) -> {
               if (line.fact() instanceof Fact.FaultChange change && !change.isHealing()) {

@@ -33,8 +33,8 @@ record Facts(
     RunReport report,
     RunRecord record,
     Violation violation,
-    Execution execution,
-    Estimates estimates,
+    ReplayedExecution execution,
+    AdapterEstimateFilter estimates,
     Faults faults) {
   private static final Pattern EXCEPTION = Pattern.compile("[\\w.$]+(Exception|Error)\\b");
   private static final int MAX_RESULTS = 4;
@@ -44,10 +44,11 @@ record Facts(
 
   static Facts of(RunReport report, RunRecord record, Violation violation) throws IOException {
     long end = record.events().origin().monotonicNanos() + violation.timeNanos();
-    Estimates estimates = record.replay(end, _ -> new Estimates()).orElseGet(Estimates::new);
-    Function<Set<Feature>, Execution> empty =
+    AdapterEstimateFilter estimates =
+        record.replay(end, _ -> new AdapterEstimateFilter()).orElseGet(AdapterEstimateFilter::new);
+    Function<Set<Feature>, ReplayedExecution> empty =
         features ->
-            new Execution(
+            new ReplayedExecution(
                 features, record.setup().nodes().size(), estimates, Waivers.of(record.events()));
     return new Facts(
         report,

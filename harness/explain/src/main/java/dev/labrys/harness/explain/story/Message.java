@@ -4,7 +4,7 @@ import dev.labrys.sdk.node.Output;
 import dev.labrys.sdk.node.Summary;
 import org.jspecify.annotations.Nullable;
 
-/// A message between two nodes. [Execution] fills it in.
+/// A message between two nodes. [ReplayedExecution] fills it in.
 final class Message {
   final Moment sender;
   final long sentNanos;

@@ -12,7 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Everything that a node did in response to one input, or its crash. [Execution] fills it in.
+/// Everything that a node did in response to one input, or its crash. [ReplayedExecution] fills it
+/// in.
 final class Moment {
   /// The position in the run. It is even, so that other events fit in between.
   final long order;

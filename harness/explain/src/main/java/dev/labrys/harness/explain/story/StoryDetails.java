@@ -47,8 +47,8 @@ final class StoryDetails {
   private final FactWording wording;
   private final RunReport report;
   private final RunEvents events;
-  private final Execution execution;
-  private final Slice slice;
+  private final ReplayedExecution execution;
+  private final CausalSlice slice;
   private final List<Moment> moments;
   private final long originNanos;
   private final boolean hasMemberChanges;
@@ -73,14 +73,14 @@ final class StoryDetails {
   }
 
   Story story() {
-    List<Line> selected = selection.steps();
+    List<CandidateLine> selected = selection.steps();
     List<Long> indexes = columns(selected);
     Map<Delivery, Boolean> deliveries = new LinkedHashMap<>();
     List<Story.Step> steps = new ArrayList<>();
     Moment[] latest = new Moment[report.run().nodes()];
     int next = 0;
     long delivered = 0;
-    for (Line line : withContext(selected)) {
+    for (CandidateLine line : withContext(selected)) {
       long order = order(line);
       for (; next < moments.size() && moments.get(next).order <= order; next++) {
         latest[moments.get(next).node - 1] = moments.get(next);
@@ -152,7 +152,7 @@ final class StoryDetails {
         .map(origin -> new Story.Origin(origin.node, origin.nanos - originNanos, origin.step));
   }
 
-  private List<Story.Exchange> exchanges(Line line) {
+  private List<Story.Exchange> exchanges(CandidateLine line) {
     List<Story.Exchange> exchanges = new ArrayList<>();
     if (line.fact() instanceof Fact.Call call) {
       String node = facts.record().history().routes().get(call.operation().index()).lastNode();
@@ -181,16 +181,19 @@ final class StoryDetails {
     return exchanges;
   }
 
-  private List<Line> withContext(List<Line> selected) {
-    Set<Line> all = new LinkedHashSet<>(selected);
+  private List<CandidateLine> withContext(List<CandidateLine> selected) {
+    Set<CandidateLine> all = new LinkedHashSet<>(selected);
     Set<Moment> shown =
-        selected.stream().map(Line::moment).filter(Objects::nonNull).collect(Collectors.toSet());
+        selected.stream()
+            .map(CandidateLine::moment)
+            .filter(Objects::nonNull)
+            .collect(Collectors.toSet());
     selected.forEach(line -> addContext(line, shown, all));
     return all.stream()
         .sorted(
             Comparator.comparingLong(this::order)
-                .thenComparingLong(Line::nanos)
-                .thenComparing(Line::kind)
+                .thenComparingLong(CandidateLine::nanos)
+                .thenComparing(CandidateLine::kind)
                 .thenComparing(line -> !(line.fact() instanceof Fact.Stop)))
         .toList();
   }
@@ -201,7 +204,7 @@ final class StoryDetails {
     return last;
   }
 
-  private List<Story.Replica> replicas(Moment[] latest, Line line, List<Long> indexes) {
+  private List<Story.Replica> replicas(Moment[] latest, CandidateLine line, List<Long> indexes) {
     return IntStream.range(0, latest.length)
         .mapToObj(i ->
             latest[i] == null
@@ -211,7 +214,7 @@ final class StoryDetails {
   }
 
   /// Other events come before the moments at their time, which they may have caused.
-  private long order(Line line) {
+  private long order(CandidateLine line) {
     if (line.moment() != null) {
       return line.moment().order;
     }
@@ -222,7 +225,7 @@ final class StoryDetails {
   }
 
   /// Returns the position of a line's moment, or else of the first moment after it.
-  private int position(Line line) {
+  private int position(CandidateLine line) {
     Moment own = line.moment();
     boolean isAfterItsTime =
         line.kind() == Story.Kind.VIOLATION
@@ -250,21 +253,21 @@ final class StoryDetails {
     return low;
   }
 
-  private void addContext(Line line, Set<Moment> shown, Set<Line> all) {
+  private void addContext(CandidateLine line, Set<Moment> shown, Set<CandidateLine> all) {
     int position = position(line);
     for (Moment moment :
         moments.subList(
             Math.max(0, position - CONTEXT), Math.min(moments.size(), position + CONTEXT + 1))) {
       if (shown.add(moment)) {
         all.add(
-            new Line(
+            new CandidateLine(
                 0,
                 moment.nanos - originNanos,
                 moment.node,
                 Story.Kind.CONTEXT,
                 moment.isCrash()
                     ? facts.stop(moment)
-                    : new Fact.Step(moment, Actions.of(execution, moment), List.of())));
+                    : new Fact.Step(moment, NodeActionDeriver.of(execution, moment), List.of())));
       }
     }
     IntStream.range(0, report.nodes().size())
@@ -273,7 +276,7 @@ final class StoryDetails {
             report.nodes().get(i).log().stream()
                 .filter(printed -> Math.abs(printed.timeNanos() - line.nanos()) <= OUTPUT_NANOS)
                 .map(printed ->
-                    new Line(
+                    new CandidateLine(
                         0,
                         printed.timeNanos(),
                         i + 1,
@@ -285,13 +288,13 @@ final class StoryDetails {
   }
 
   /// Returns the messages that a step consists of.
-  private Stream<Delivery> deliveries(Line line, Moment moment) {
+  private Stream<Delivery> deliveries(CandidateLine line, Moment moment) {
     List<Moment> receipts = new ArrayList<>(List.of(moment));
     if (moment.isElected() && !line.kind().isContext()) {
       receipts.addAll(execution.ballots(moment));
     } else if (moment.after.commitIndex() > moment.before.commitIndex()
         && line.kind() != Story.Kind.CONTEXT
-        && line.rank() <= Line.CAUSE) {
+        && line.rank() <= CandidateLine.CAUSE) {
       receipts.addAll(execution.acknowledgments(moment));
     }
     Stream<Message> others =
@@ -366,7 +369,7 @@ final class StoryDetails {
 
   /// Chooses the entries to show: those of the violation, those that the steps change, and their
   /// neighbors.
-  private List<Long> columns(List<Line> selected) {
+  private List<Long> columns(List<CandidateLine> selected) {
     if (!execution.has(Feature.LOG) || moments.isEmpty()) {
       return List.of();
     }
@@ -380,7 +383,7 @@ final class StoryDetails {
         .forEach(moment ->
             wanted.addAll(List.of(moment.after.log().lastIndex(), moment.after.commitIndex())));
     selected.stream()
-        .map(Line::moment)
+        .map(CandidateLine::moment)
         .filter(moment -> moment != null && moment.changesLog())
         .forEach(moment ->
             wanted.addAll(

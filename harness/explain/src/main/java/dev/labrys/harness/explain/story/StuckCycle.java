@@ -59,7 +59,7 @@ record StuckCycle(Map<Moment, List<Moment>> steps, List<Gap> gaps) {
   }
 
   /// Finds the cycle in the moments since `fromNanos`.
-  static StuckCycle of(Execution execution, long fromNanos, int nodes) {
+  static StuckCycle of(ReplayedExecution execution, long fromNanos, int nodes) {
     List<Moment> window =
         execution.moments().stream().filter(moment -> moment.nanos >= fromNanos).toList();
     // A node is behind if it still lacks what another node had when the window began.

@@ -21,8 +21,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks the facts, causes and wording of single steps, from scripted events.
 final class ExecutionStoryTest {
-  private final Execution execution =
-      new Execution(Set.of(Feature.STATE, Feature.LOG), 2, new Estimates(), Waivers.NONE);
+  private final ReplayedExecution execution =
+      new ReplayedExecution(
+          Set.of(Feature.STATE, Feature.LOG), 2, new AdapterEstimateFilter(), Waivers.NONE);
   private long nanos;
   private long messages;
 
@@ -74,7 +75,7 @@ final class ExecutionStoryTest {
     Moment prompted = step(1, new Input.Timer(0), state(2, Event.Role.CANDIDATE));
     Moment spontaneous = step(2, new Input.Timer(0), state(2, Event.Role.CANDIDATE));
 
-    assertThat(Actions.of(execution, prompted)).containsExactly(Action.Change.ROLE);
+    assertThat(NodeActionDeriver.of(execution, prompted)).containsExactly(Action.Change.ROLE);
     assertThat(causes(prompted)).containsExactly(request);
     assertThat(sentence(spontaneous)).isEqualTo("n2 times out and becomes a candidate in term 2.");
   }
@@ -96,7 +97,7 @@ final class ExecutionStoryTest {
     Moment installation =
         step(2, new Input.Timer(0), new Event.Snapshot(5, 1), new Event.Restore(5));
 
-    assertThat(Actions.of(execution, installation))
+    assertThat(NodeActionDeriver.of(execution, installation))
         .contains(Action.Change.SNAPSHOT_INSTALLED)
         .doesNotContain(Action.Change.SNAPSHOT_TAKEN);
     assertThat(causes(installation)).containsExactly(request);
@@ -114,9 +115,9 @@ final class ExecutionStoryTest {
     step(1, new Input.Message(2, new byte[0]), new Event.State(1, 0, Event.Role.LEADER, 5));
     Moment installation = step(2, new Input.Timer(0), new Event.Restore(snapshot));
     Moment end = step(1, new Input.Timer(0), state(2, Event.Role.FOLLOWER));
-    Slice slice = new Slice(execution);
+    CausalSlice slice = new CausalSlice(execution);
 
-    slice.explain(end, List.of(), List.of(5L), Line.PROOF);
+    slice.explain(end, List.of(), List.of(5L), CandidateLine.PROOF);
 
     assertThat(slice.ranks().containsKey(installation)).isEqualTo(isShown);
   }
@@ -185,12 +186,12 @@ final class ExecutionStoryTest {
   }
 
   private List<Moment> causes(Moment moment) {
-    return new Causes(execution).of(moment).toList();
+    return new MomentCauseFinder(execution).of(moment).toList();
   }
 
   private String sentence(Moment moment) {
     return new FactWording(2, true)
-        .of(new Fact.Step(moment, Actions.of(execution, moment), List.of()));
+        .of(new Fact.Step(moment, NodeActionDeriver.of(execution, moment), List.of()));
   }
 
   @Test

@@ -3,7 +3,7 @@ package dev.labrys.harness.search.campaign;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.FailureBarrier;
-import dev.labrys.checker.run.coverage.Evidence;
+import dev.labrys.checker.run.coverage.CoverageEvidence;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.RunFolder;
@@ -53,7 +53,7 @@ public final class Campaign {
   private final Map<Finding.Key, List<Experiment>> examples = new HashMap<>();
 
   /// The first run of each reason for having no verdict.
-  private final Map<Undecided.Key, Experiment> undecidedExamples = new HashMap<>();
+  private final Map<UndecidedRuns.Key, Experiment> undecidedExamples = new HashMap<>();
 
   private Tally tally;
   private int consecutiveFailures;
@@ -149,7 +149,7 @@ public final class Campaign {
     examples.computeIfAbsent(finding.key(), _ -> new ArrayList<>()).add(experiment);
   }
 
-  synchronized Optional<Experiment> example(Undecided runs) {
+  synchronized Optional<Experiment> example(UndecidedRuns runs) {
     return Optional.ofNullable(undecidedExamples.get(runs.key()));
   }
 
@@ -174,7 +174,7 @@ public final class Campaign {
         add(
             isExcused
                 ? new Attempt(
-                    first.tally().map(each -> each, Undecided::excused), first.experiment())
+                    first.tally().map(each -> each, UndecidedRuns::excused), first.experiment())
                 : first);
     return second;
   }
@@ -205,7 +205,7 @@ public final class Campaign {
         executor.discard(experiment);
         // The run that takes a minority away is the longest, and shorter ones can't replace it.
         return new Attempt(
-            Tally.EMPTY.expecting(Evidence.ofAvailability(runResult.record().events())),
+            Tally.EMPTY.expecting(CoverageEvidence.ofAvailability(runResult.record().events())),
             Optional.empty());
       }
       return new Attempt(
@@ -227,7 +227,7 @@ public final class Campaign {
   private synchronized boolean isFamiliar(Worker.Reply reply) {
     return reply.tally().findings().stream().map(Finding::key).allMatch(examples::containsKey)
         && reply.tally().undecided().stream()
-            .map(Undecided::key)
+            .map(UndecidedRuns::key)
             .allMatch(undecidedExamples::containsKey)
         && executor.warnings().containsAll(reply.warnings());
   }
@@ -282,7 +282,7 @@ public final class Campaign {
         first.add(experiment);
       }
     }
-    for (Undecided reason : result.undecided()) {
+    for (UndecidedRuns reason : result.undecided()) {
       needsFolder |= undecidedExamples.putIfAbsent(reason.key(), experiment) == null;
     }
     try {
@@ -299,7 +299,7 @@ public final class Campaign {
         tally.map(each -> each.key().equals(finding.key()) ? each.with(saved) : each, each -> each);
   }
 
-  synchronized void attach(Undecided runs, RunFolder saved) {
+  synchronized void attach(UndecidedRuns runs, RunFolder saved) {
     tally =
         tally.map(
             each -> each,

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record CampaignOutcome(Status status, List<String> reasons) {
   public static final CampaignOutcome PASS = new CampaignOutcome(Status.VALID, List.of());
 
-  public static CampaignOutcome of(Goal goal, Tally tally) {
+  public static CampaignOutcome of(CampaignGoal goal, Tally tally) {
     if (goal.expectsViolation()) {
       return problems(tally).and(detection(goal, tally));
     }
@@ -64,7 +64,7 @@ public record CampaignOutcome(Status status, List<String> reasons) {
   /// runs are valid.
   public static CampaignOutcome obstacles(Tally tally) {
     return tally.undecided().stream()
-        .filter(Undecided::preventsPass)
+        .filter(UndecidedRuns::preventsPass)
         .map(runs -> new CampaignOutcome(runs.outcome().status(), List.of(runs.describe())))
         .reduce(problems(tally), CampaignOutcome::and);
   }
@@ -116,7 +116,7 @@ public record CampaignOutcome(Status status, List<String> reasons) {
             .toList());
   }
 
-  private static CampaignOutcome detection(Goal goal, Tally tally) {
+  private static CampaignOutcome detection(CampaignGoal goal, Tally tally) {
     if (goal.isFoundIn(tally)) {
       return PASS;
     }

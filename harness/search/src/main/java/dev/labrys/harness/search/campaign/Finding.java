@@ -1,10 +1,10 @@
 package dev.labrys.harness.search.campaign;
 
 import dev.labrys.checker.result.Violation;
-import dev.labrys.harness.engine.spec.Circumstances;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.engine.spec.KnownFindings;
+import dev.labrys.harness.engine.spec.ViolationCircumstances;
 import dev.labrys.harness.explain.story.SourceLines;
 import dev.labrys.harness.report.Story;
 import dev.labrys.history.record.Entry;
@@ -31,7 +31,7 @@ public record Finding(
     long runs,
     RunId firstRun,
     List<String> groups,
-    Circumstances circumstances,
+    ViolationCircumstances circumstances,
     Optional<Saved> saved) {
 
   /// Orders findings with data loss first, and then by their first runs.
@@ -84,7 +84,7 @@ public record Finding(
       RunEvents events,
       Supplier<Triage.Attribution> triage) {
     KnownFindings accepted = experiment.huntContext().known();
-    Circumstances circumstances = Circumstances.of(violation, events);
+    ViolationCircumstances circumstances = ViolationCircumstances.of(violation, events);
     Optional<KnownFinding> known = accepted.match(violation, circumstances);
     Triage.Attribution attribution = known.isPresent() ? Triage.Attribution.NONE : triage.get();
     Optional<String> cause = attribution.cause();

@@ -109,7 +109,7 @@ public final class FindingSaver {
   }
 
   /// Adds hints to the story of a finding, and saves a second run of it if that looks different.
-  public void addHints(Finding finding, Hints hints, Deadline deadline) {
+  public void addHints(Finding finding, SuspectFunctionFinder hints, Deadline deadline) {
     List<Reproduction> runs = runs(finding);
     // Hints need code coverage, which a node that hangs never reports.
     if (runs.isEmpty() || finding.violation().kind() == Violation.Kind.HANG) {
@@ -119,7 +119,7 @@ public final class FindingSaver {
         "no hints",
         () -> {
           Reproduction run = runs.getLast();
-          Hints.Suspects result =
+          SuspectFunctionFinder.Suspects result =
               hints.of(
                   run.experiment(), finding.violation().id(), campaign.examples(finding), deadline);
           List<String> notes = new ArrayList<>(result.hints());
@@ -153,7 +153,7 @@ public final class FindingSaver {
 
   /// Adds the other runs of each finding to its folders, and saves an example of each reason for
   /// having no verdict. Vacuous runs are saved only if the campaign has no verdict either.
-  public Tally finish(Goal goal) {
+  public Tally finish(CampaignGoal goal) {
     executor.warnings().forEach(monitor::log);
     Tally tally = campaign.tally();
     for (Finding finding : tally.found()) {
@@ -166,7 +166,7 @@ public final class FindingSaver {
       }
     }
     boolean isDecided = CampaignOutcome.of(goal, tally).isDecided();
-    for (Undecided runs : tally.undecided()) {
+    for (UndecidedRuns runs : tally.undecided()) {
       Optional<Experiment> example = campaign.example(runs);
       if (example.isEmpty()) {
         continue;
@@ -181,7 +181,7 @@ public final class FindingSaver {
   }
 
   /// Saves a run with the expected result, or else any with a finding, and returns its name.
-  public synchronized Optional<String> saveSample(Goal goal) {
+  public synchronized Optional<String> saveSample(CampaignGoal goal) {
     Optional<Experiment> run =
         campaign
             .sample()

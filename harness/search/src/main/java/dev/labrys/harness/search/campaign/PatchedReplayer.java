@@ -4,11 +4,11 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.harness.engine.Drivers;
-import dev.labrys.harness.engine.ProbeLog;
 import dev.labrys.harness.engine.RunResult;
+import dev.labrys.harness.engine.SimulationProbeRecorder;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.harness.systemfile.Fixes;
+import dev.labrys.harness.systemfile.EnabledFixes;
 import dev.labrys.simulator.api.SimulatedSystem;
 import java.io.IOException;
 import java.util.List;
@@ -30,7 +30,7 @@ final class PatchedReplayer implements Triage.Replayer {
   }
 
   @Override
-  public Optional<Triage.ProbedRun> replay(Experiment experiment, Fixes fixes) {
+  public Optional<Triage.ProbedRun> replay(Experiment experiment, EnabledFixes fixes) {
     ClusterPlan cluster = experiment.cluster();
     if (!cluster.tested().reportsProbes(cluster.deployment())) {
       return Optional.empty();
@@ -41,7 +41,7 @@ final class PatchedReplayer implements Triage.Replayer {
             cluster
                 .settings()
                 .without(SimulatedSystem.COVERAGE_SETTING)
-                .with(Fixes.SETTING, fixes.toString()));
+                .with(EnabledFixes.SETTING, fixes.toString()));
     return build(patched)
         .flatMap(rejected -> perform(experiment.toBuilder().cluster(patched).build(), rejected));
   }
@@ -66,7 +66,7 @@ final class PatchedReplayer implements Triage.Replayer {
   }
 
   private Optional<Triage.ProbedRun> perform(Experiment experiment, List<String> rejected) {
-    ProbeLog probes = new ProbeLog();
+    SimulationProbeRecorder probes = new SimulationProbeRecorder();
     try {
       RunResult result = probes.observe(experiment, drivers);
       return Optional.of(

@@ -1,7 +1,7 @@
 package dev.labrys.harness.search.campaign;
 
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.harness.search.scenario.Swarm;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.history.Seed;
 import java.util.List;
 import java.util.function.Supplier;
@@ -18,7 +18,7 @@ public record PlannedRun(RunId id, Supplier<Experiment> experiment) {
   }
 
   /// Returns the endless stream of a hunt.
-  public static Stream<PlannedRun> drawnFrom(Swarm swarm, Seed seed) {
+  public static Stream<PlannedRun> drawnFrom(ScenarioSwarm swarm, Seed seed) {
     return swarm
         .slots(seed)
         .map(slot ->

@@ -38,7 +38,7 @@ public record Reproduction(
     for (Story each : executor.stories(folder)) {
       stories.add(
           each.violation().id().equals(violation.id())
-              ? each.withNotes(ClientHarm.notes(executor, experiment, folder, violation))
+              ? each.withNotes(ClientImpactCheck.notes(executor, experiment, folder, violation))
               : each);
     }
     Files.writeString(

@@ -5,8 +5,8 @@ import dev.labrys.checker.run.audit.AuditCheck;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.checker.run.excuse.HostStalls;
-import dev.labrys.checker.run.liveness.Health;
-import dev.labrys.checker.run.liveness.Trend;
+import dev.labrys.checker.run.liveness.ClusterHealth;
+import dev.labrys.checker.run.liveness.DegradationTrend;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.explain.ReportWriter;
@@ -45,9 +45,9 @@ public record Statistics(
     long judgedNanos,
     long degradedNanos,
     long overloadedRuns,
-    List<Trend> trends,
+    List<DegradationTrend> trends,
     Performance performance,
-    List<Survival> survivals) {
+    List<GrayFailureSurvival> survivals) {
   public static final Statistics NONE =
       new Statistics(
           List.of(),
@@ -77,7 +77,7 @@ public record Statistics(
             .filter(nanos -> nanos != RunReport.NEVER)
             .max()
             .orElse(0);
-    Health health = new Health(events);
+    ClusterHealth health = new ClusterHealth(events);
     return new Statistics(
         result.record().events().entries(Entry.Configured.class).stream()
             .map(Entry.Configured::version)
@@ -92,13 +92,13 @@ public record Statistics(
         isValid ? health.judgedNanos(_ -> true) : 0,
         isValid ? health.judgedNanos(health::lacksMinority) : 0,
         isValid && new HostStalls(events).wasOverloaded(0, events.loadEndNanos()) ? 1 : 0,
-        Trend.of(result.record()),
+        DegradationTrend.of(result.record()),
         // A probe has the load of an earlier finding, and not that of its combination.
         isValid && !run.isProbe()
             ? Performance.of(experiment.load(), result.record(), recoveryNanos)
             : Performance.NONE,
         experiment.nemesis().demands().contains(Experiment.Demand.SURVIVAL_FIGURES)
-            ? Survival.of(result.record()).stream().toList()
+            ? GrayFailureSurvival.of(result.record()).stream().toList()
             : List.of());
   }
 
@@ -118,12 +118,12 @@ public record Statistics(
             Stream.concat(trends.stream(), other.trends.stream())
                 .collect(
                     Collectors.toMap(
-                        Trend::subject,
+                        DegradationTrend::subject,
                         trend -> trend,
-                        BinaryOperator.minBy(Comparator.comparing(Trend::remark)),
+                        BinaryOperator.minBy(Comparator.comparing(DegradationTrend::remark)),
                         TreeMap::new))
                 .values()),
         performance.plus(other.performance),
-        Survival.extremes(Stream.concat(survivals.stream(), other.survivals.stream())));
+        GrayFailureSurvival.extremes(Stream.concat(survivals.stream(), other.survivals.stream())));
   }
 }

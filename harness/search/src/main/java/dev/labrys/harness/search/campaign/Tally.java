@@ -4,7 +4,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.FailureBarrier;
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.coverage.Evidence;
+import dev.labrys.checker.run.coverage.CoverageEvidence;
 import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.checker.run.raft.Invariant;
 import dev.labrys.harness.engine.RunResult;
@@ -35,13 +35,13 @@ import java.util.stream.Stream;
 /// @param problems the failures of Labrys or of an adapter
 public record Tally(
     List<Count> counts,
-    Evidence evidence,
+    CoverageEvidence evidence,
     List<Finding> findings,
-    List<Undecided> undecided,
+    List<UndecidedRuns> undecided,
     List<String> problems,
     Statistics statistics) {
   public static final Tally EMPTY =
-      new Tally(List.of(), Evidence.NONE, List.of(), List.of(), List.of(), Statistics.NONE);
+      new Tally(List.of(), CoverageEvidence.NONE, List.of(), List.of(), List.of(), Statistics.NONE);
 
   /// The number of runs of one [group][RunId] with one outcome.
   public record Count(String group, boolean isProbe, RunCategory outcome, long runs) {
@@ -97,9 +97,9 @@ public record Tally(
                 .findFirst()
                 .or(result::obstacle)
             : Optional.empty();
-    Optional<Undecided> undecided =
+    Optional<UndecidedRuns> undecided =
         obstacle.map(check ->
-            new Undecided(
+            new UndecidedRuns(
                 RunCategory.of(check.status(), List.of()),
                 isExplainedByHost(check, result),
                 check.cause(),
@@ -111,7 +111,7 @@ public record Tally(
         of(
             run,
             outcome,
-            isolated(() -> result.evidence(experiment), Evidence.NONE, problems),
+            isolated(() -> result.evidence(experiment), CoverageEvidence.NONE, problems),
             findings,
             undecided,
             isolated(() -> Statistics.of(run, experiment, result), Statistics.NONE, problems));
@@ -144,14 +144,14 @@ public record Tally(
   static Tally of(
       RunId run,
       RunCategory outcome,
-      Evidence seen,
+      CoverageEvidence seen,
       List<Finding> findings,
-      Optional<Undecided> undecided,
+      Optional<UndecidedRuns> undecided,
       Statistics statistics) {
-    Evidence evidence = outcome == RunCategory.VALID ? seen : seen.withoutObservations();
+    CoverageEvidence evidence = outcome == RunCategory.VALID ? seen : seen.withoutObservations();
     return new Tally(
         List.of(new Count(run.group(), run.isProbe(), outcome, 1)),
-        run.isProbe() ? Evidence.NONE : evidence,
+        run.isProbe() ? CoverageEvidence.NONE : evidence,
         findings,
         undecided.stream().toList(),
         List.of(),
@@ -161,11 +161,16 @@ public record Tally(
   /// Returns the result of a run that failed to execute, typically because its cluster did not
   /// start.
   static Tally ofFailure(RunId run, String reason) {
-    Undecided failure =
-        new Undecided(
+    UndecidedRuns failure =
+        new UndecidedRuns(
             RunCategory.INCONCLUSIVE, false, "run failed", reason, 1, run, Optional.empty());
     return of(
-        run, failure.outcome(), Evidence.NONE, List.of(), Optional.of(failure), Statistics.NONE);
+        run,
+        failure.outcome(),
+        CoverageEvidence.NONE,
+        List.of(),
+        Optional.of(failure),
+        Statistics.NONE);
   }
 
   public Tally plus(Tally other) {
@@ -173,18 +178,23 @@ public record Tally(
         union(counts, other.counts, Count::key, Count::plus, Count.ORDER),
         evidence.plus(other.evidence),
         union(findings, other.findings, Finding::key, Finding::plus, Finding.ORDER),
-        union(undecided, other.undecided, Undecided::key, Undecided::plus, Undecided.ORDER),
+        union(
+            undecided,
+            other.undecided,
+            UndecidedRuns::key,
+            UndecidedRuns::plus,
+            UndecidedRuns.ORDER),
         Stream.concat(problems.stream(), other.problems.stream()).sorted().toList(),
         statistics.plus(other.statistics));
   }
 
   /// Returns a copy that passes only if a valid run has checked `invariant`.
   public Tally expecting(Invariant invariant) {
-    return expecting(Evidence.NONE.expecting(invariant));
+    return expecting(CoverageEvidence.NONE.expecting(invariant));
   }
 
   /// Returns a copy that passes only if valid runs have observed what `other` expects.
-  Tally expecting(Evidence other) {
+  Tally expecting(CoverageEvidence other) {
     return new Tally(
         counts,
         evidence.plus(other.withoutObservations()),
@@ -216,11 +226,16 @@ public record Tally(
   public Tally withProblem(String problem) {
     return plus(
         new Tally(
-            List.of(), Evidence.NONE, List.of(), List.of(), List.of(problem), Statistics.NONE));
+            List.of(),
+            CoverageEvidence.NONE,
+            List.of(),
+            List.of(),
+            List.of(problem),
+            Statistics.NONE));
   }
 
   /// Returns a copy with other references to saved runs.
-  public Tally map(UnaryOperator<Finding> finding, UnaryOperator<Undecided> reason) {
+  public Tally map(UnaryOperator<Finding> finding, UnaryOperator<UndecidedRuns> reason) {
     return new Tally(
         counts,
         evidence,

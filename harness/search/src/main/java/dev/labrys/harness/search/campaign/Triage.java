@@ -1,16 +1,16 @@
 package dev.labrys.harness.search.campaign;
 
 import dev.labrys.checker.result.Violation;
-import dev.labrys.checker.run.excuse.Continuation;
-import dev.labrys.harness.engine.ProbeLog;
+import dev.labrys.checker.run.excuse.ContinuationPastViolation;
 import dev.labrys.harness.engine.RunResult;
+import dev.labrys.harness.engine.SimulationProbeRecorder;
 import dev.labrys.harness.engine.spec.BugSymptom;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.engine.spec.KnownFindings;
 import dev.labrys.harness.engine.spec.ReleaseBug;
 import dev.labrys.harness.systemfile.BugFolder;
-import dev.labrys.harness.systemfile.Fixes;
+import dev.labrys.harness.systemfile.EnabledFixes;
 import dev.labrys.history.record.RunEvents;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,12 +25,12 @@ import java.util.stream.Stream;
 /// A matching [BugSymptom] is not proof, because a new bug can look like a known one. Nor is it
 /// enough that the violation disappears with a fix, because any change can shift the schedule. The
 /// patched build therefore has two things for each bug: a *probe*, which reports when its faulty
-/// condition occurs, and a fix that can be switched on in the middle of a run ([Fixes]). A bug is
-/// the cause only if all of the following hold:
+/// condition occurs, and a fix that can be switched on in the middle of a run ([EnabledFixes]). A
+/// bug is the cause only if all of the following hold:
 ///
 /// 1. A replay without further fixes has the same violation at the same time.
-/// 2. The violation is a symptom of the bug, and the [ProbeLog] of that replay shows its faulty
-///    condition within the time that the symptom allows.
+/// 2. The violation is a symptom of the bug, and the [SimulationProbeRecorder] of that replay shows
+///    its faulty condition within the time that the symptom allows.
 /// 3. The violation disappears when the fix is switched on at the start of that time.
 /// 4. Other fixes remove any remaining violation in the same way, except an unchanged one that
 ///    affects no other check.
@@ -63,7 +63,7 @@ public final class Triage {
       List<Violation> violations,
       Set<String> obstacles,
       RunEvents events,
-      ProbeLog probes,
+      SimulationProbeRecorder probes,
       List<String> unprobed) {
     private boolean shows(Violation violation) {
       return violations.stream().anyMatch(each -> each.id().equals(violation.id()));
@@ -86,7 +86,7 @@ public final class Triage {
       return violations.stream()
           .filter(each ->
               each.id().equals(violation.id())
-                  || !Continuation.isUnconditional(each.property())
+                  || !ContinuationPastViolation.isUnconditional(each.property())
                   || control.counterpart(each).isEmpty())
           .toList();
     }
@@ -101,7 +101,7 @@ public final class Triage {
   @FunctionalInterface
   interface Replayer {
     /// Replays a run with the given fixes. Returns empty if the run can't be performed.
-    Optional<ProbedRun> replay(Experiment experiment, Fixes fixes);
+    Optional<ProbedRun> replay(Experiment experiment, EnabledFixes fixes);
   }
 
   Triage(List<BugFolder> bugs, Replayer replayer) {
@@ -152,7 +152,7 @@ public final class Triage {
   /// bug whose fix removed `violation`.
   private Optional<BugFolder> findCause(
       Violation violation, Experiment experiment, ProbedRun control) {
-    Fixes fixes = experiment.cluster().fixes();
+    EnabledFixes fixes = experiment.cluster().fixes();
     List<BugSymptom> original = suspects(violation, control, fixes);
     Optional<BugFolder> cause = Optional.empty();
     ProbedRun run = control;
@@ -185,7 +185,7 @@ public final class Triage {
   }
 
   /// Returns the unfixed bugs whose faulty conditions preceded a violation, the most recent first.
-  private List<BugSymptom> suspects(Violation violation, ProbedRun run, Fixes fixes) {
+  private List<BugSymptom> suspects(Violation violation, ProbedRun run, EnabledFixes fixes) {
     return matching(violation, run.events()).stream()
         .filter(symptom -> !fixes.has(symptom.bug().name()))
         .filter(symptom -> run.probes().lastNanos(symptom, violation).isPresent())

@@ -3,14 +3,14 @@ package dev.labrys.harness.search.hunt;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.search.campaign.Budget;
 import dev.labrys.harness.search.campaign.Campaign;
+import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.FindingSaver;
-import dev.labrys.harness.search.campaign.Goal;
-import dev.labrys.harness.search.campaign.Hints;
 import dev.labrys.harness.search.campaign.PlannedRun;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
+import dev.labrys.harness.search.campaign.SuspectFunctionFinder;
 import dev.labrys.harness.search.campaign.Tally;
 import java.io.Closeable;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public record Hunt(
     ProgressMonitor monitor,
     boolean failFast,
     Shrinking shrinking,
-    Optional<Hints> hints) {
+    Optional<SuspectFunctionFinder> hints) {
   public Hunt(
       RunExecutor executor, ProgressMonitor monitor, boolean failFast, Shrinking shrinking) {
     this(executor, monitor, failFast, shrinking, Optional.empty());
@@ -89,7 +89,7 @@ public record Hunt(
         unexplained.forEach(finding -> saved.addHints(finding, hints.get(), deadline));
       }
     }
-    return saved.finish(Goal.CORRECT);
+    return saved.finish(CampaignGoal.CORRECT);
   }
 
   private static List<Finding> unexplained(List<Finding> findings) {

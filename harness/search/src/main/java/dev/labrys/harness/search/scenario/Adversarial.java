@@ -1,6 +1,6 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.harness.search.scenario.Steps.begin;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.begin;
 import static dev.labrys.nemesis.FaultKind.ADVERSARY;
 import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
 import static dev.labrys.nemesis.FaultKind.DEMOTE;
@@ -37,7 +37,10 @@ final class Adversarial {
           "adversary",
           "An adversary decides about each message, and deposes every leader",
           new Scenario.Weight(80, 1, 1),
-          List.of(Need.VIRTUAL_TIME, Need.SPARE_NODE, Need.fault(ADVERSARY.on(ALL))),
+          List.of(
+              ScenarioRequirement.VIRTUAL_TIME,
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.fault(ADVERSARY.on(ALL))),
           Adversarial::draw);
 
   /// The scenario that uses only the tactics that make logs diverge. Independent draws would rarely
@@ -58,16 +61,16 @@ final class Adversarial {
           "Leaders change while entries and snapshots wait for a slow disk",
           new Scenario.Weight(80, 1, 1),
           List.of(
-              Need.VIRTUAL_TIME,
-              Need.SPARE_NODE,
-              Need.fault(ADVERSARY.on(ALL)),
-              Need.fault(DISK_STALL.on(ONE))),
+              ScenarioRequirement.VIRTUAL_TIME,
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.fault(ADVERSARY.on(ALL)),
+              ScenarioRequirement.fault(DISK_STALL.on(ONE))),
           Adversarial::drawPendingWrites);
 
   private Adversarial() {}
 
   private static Experiment draw(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     double start = draw.chance(85) ? run.cluster().profile().warmUp : 0;
     double end = start + draw.any(6, 10, 20);
     List<Step> steps = new ArrayList<>(tactics(run, Tactic.Kind.values()));
@@ -105,13 +108,13 @@ final class Adversarial {
       faults.add(CUT_CLIENTS.on(ALL));
     }
     return run.intense(
-        run.cluster().possible(faults).stream().map(Steps::begin).toList(),
+        run.cluster().possible(faults).stream().map(ScenarioSteps::begin).toList(),
         run.cluster().profile().warmUp,
         20);
   }
 
   private static Experiment drawPendingWrites(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     double end = draw.any(7, 10);
     List<Step> steps =
         new ArrayList<>(
@@ -133,7 +136,7 @@ final class Adversarial {
                         DISK_STALL.on(ACTOR), DISK_SLOW.on(ACTOR).with(DELAY, draw.duration(1)))));
     for (Situation write : List.of(Situation.NEW_LEADER, Situation.SNAPSHOT_INSTALLED)) {
       steps.add(
-          Steps.inject(disk, draw.range(1, 2))
+          ScenarioSteps.inject(disk, draw.range(1, 2))
               .when(Condition.of(write))
               .until(draw.nanos(end), draw.range(0.05, 0.3)));
     }
@@ -143,17 +146,17 @@ final class Adversarial {
     run.steps().tornUpdates(end).ifPresent(steps::add);
     return run.build(
         new Plan(
-            List.of(Steps.batch(steps).at(draw.nanos(run.cluster().profile().warmUp))),
+            List.of(ScenarioSteps.batch(steps).at(draw.nanos(run.cluster().profile().warmUp))),
             new Plan.Ending(draw.nanos(end), List.of(), Plan.Ending.UNTIL_RECOVERED)));
   }
 
   /// Draws the steps that start some of these tactics; none if the cluster allows none.
   static List<Step> tactics(ScenarioBuilder run, Tactic.Kind... kinds) {
-    return faults(run, kinds).stream().map(Steps::begin).toList();
+    return faults(run, kinds).stream().map(ScenarioSteps::begin).toList();
   }
 
   static List<Fault> faults(ScenarioBuilder run, Tactic.Kind... kinds) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     return Stream.of(kinds)
         .filter(tactic -> tactic != Tactic.Kind.HANDOVERS || run.cluster().allows(TRANSFER.on(ONE)))
         .filter(
@@ -163,7 +166,7 @@ final class Adversarial {
         .toList();
   }
 
-  static Fault tactic(Draw draw, Tactic.Kind kind, Percentage chance) {
+  static Fault tactic(RandomDraw draw, Tactic.Kind kind, Percentage chance) {
     return ADVERSARY
         .on(ALL)
         .with(TACTIC, kind)
@@ -171,7 +174,7 @@ final class Adversarial {
         .with(CHANCE, chance);
   }
 
-  private static Percentage chance(Tactic.Kind tactic, Draw draw) {
+  private static Percentage chance(Tactic.Kind tactic, RandomDraw draw) {
     return switch (tactic) {
       case SHORT_TERMS -> draw.percentage(100, 100, 50);
       case PARTIAL_REPLICATION -> draw.percentage(0, 50, 80, 80);

@@ -21,13 +21,13 @@ final class Blackout {
           "blackout",
           "All or most nodes are killed or lose power, often while they recover",
           new Scenario.Weight(1, 20, 40),
-          List.of(Need.SERVERS, Need.fault(KILL.on(ALL))),
+          List.of(ScenarioRequirement.SERVERS, ScenarioRequirement.fault(KILL.on(ALL))),
           Blackout::draw);
 
   private Blackout() {}
 
   private static Experiment draw(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     FaultKind kind =
         draw.chance(50) && run.cluster().allows(POWER_LOSS.on(ALL)) ? POWER_LOSS : KILL;
     List<Step> outages =
@@ -39,8 +39,8 @@ final class Blackout {
     return run.healed(
         List.of(
             outages.getFirst().at(draw.nanos(draw.between(0.1, 0.4) * run.end())),
-            Steps.delay(gap),
-            Steps.anyOf(outages).until(draw.nanos(run.end()), gap)),
+            ScenarioSteps.delay(gap),
+            ScenarioSteps.anyOf(outages).until(draw.nanos(run.end()), gap)),
         run.end());
   }
 }

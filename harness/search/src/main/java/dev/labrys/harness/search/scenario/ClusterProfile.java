@@ -128,7 +128,7 @@ enum ClusterProfile {
     return this == LIBRARY;
   }
 
-  Timing timing(Draw draw, DrawnCluster cluster) {
+  Timing timing(RandomDraw draw, DrawnCluster cluster) {
     long recovery = draw.nanos(10);
     if (cluster.hasVirtualTime()) {
       long timeout = this == BINARIES ? shortTimeout(draw) : draw.nanos(draw.any(2, 5, 10));
@@ -152,7 +152,7 @@ enum ClusterProfile {
 
   /// Draws a client timeout that is usually shorter than a failover. Otherwise, the clients of a
   /// deposed leader would all be waiting, and send it no new requests.
-  private static long shortTimeout(Draw draw) {
+  private static long shortTimeout(RandomDraw draw) {
     return Math.clamp(draw.nanos(draw.any(0.3, 0.5, 1, 5)), MIN_TIMEOUT, MAX_TIMEOUT);
   }
 }

@@ -1,6 +1,6 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.harness.search.scenario.Steps.batch;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.batch;
 
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.nemesis.Plan.Step;
@@ -15,7 +15,7 @@ final class ColdStart {
           "Mixed faults disturb the first election",
           new Scenario.Weight(18, 1, 1),
           List.of(
-              Need.that(
+              ScenarioRequirement.that(
                   cluster -> cluster.profile().warmUp > 0,
                   "a real run begins after the first election"),
               FaultMix.ANY_FAULT),
@@ -28,6 +28,6 @@ final class ColdStart {
     List<Step> steps = new ArrayList<>(run.mix().repeating(until));
     // There may be no leader to depose until the other faults have ended.
     steps.addAll(run.steps().racedFailover(run.end()));
-    return run.withRandomEnding(List.of(batch(steps)), run.end() + Steps.MAX_FAILOVER);
+    return run.withRandomEnding(List.of(batch(steps)), run.end() + ScenarioSteps.MAX_FAILOVER);
   }
 }

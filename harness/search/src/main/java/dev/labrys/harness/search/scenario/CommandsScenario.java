@@ -23,8 +23,8 @@ final class CommandsScenario {
           "The commands of the system file repeat and overlap, during other faults",
           new Scenario.Weight(1, 40, 40),
           List.of(
-              Need.fault(FaultKind.COMMAND.example()),
-              Need.that(
+              ScenarioRequirement.fault(FaultKind.COMMAND.example()),
+              ScenarioRequirement.that(
                   cluster -> !cluster.commands().isEmpty(),
                   "the system declares no command that it tolerates")),
           CommandsScenario::draw);
@@ -32,7 +32,7 @@ final class CommandsScenario {
   private CommandsScenario() {}
 
   private static Experiment draw(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     long until = draw.nanos(run.end());
     List<Runbook.Declaration> families = new ArrayList<>(run.cluster().commands());
     Collections.shuffle(families, draw.random());
@@ -48,17 +48,17 @@ final class CommandsScenario {
       steps.addAll(run.mix().repeating(until));
     }
     run.steps()
-        .singleFailover(draw.between(0, Math.max(0, run.end() - Steps.MAX_FAILOVER)))
+        .singleFailover(draw.between(0, Math.max(0, run.end() - ScenarioSteps.MAX_FAILOVER)))
         .ifPresent(steps::add);
-    return run.healed(List.of(Steps.batch(steps)), run.end());
+    return run.healed(List.of(ScenarioSteps.batch(steps)), run.end());
   }
 
-  private static Step repeating(Runbook.Declaration family, Draw draw, long untilNanos) {
+  private static Step repeating(Runbook.Declaration family, RandomDraw draw, long untilNanos) {
     Fault fault = fault(family, draw);
     Step once =
         family.effects().contains(FaultEffect.INSTANTANEOUS)
-            ? Steps.begin(fault)
-            : Steps.inject(fault, draw.range(1, 4));
+            ? ScenarioSteps.begin(fault)
+            : ScenarioSteps.inject(fault, draw.range(1, 4));
     return once.until(untilNanos, draw.range(0.5, 3));
   }
 
@@ -69,7 +69,7 @@ final class CommandsScenario {
   }
 
   /// Draws a fault that refers to a family by name, as a saved plan does.
-  static Fault fault(Runbook.Declaration family, Draw draw) {
+  static Fault fault(Runbook.Declaration family, RandomDraw draw) {
     return FaultKind.COMMAND
         .on(draw.any(Target.Role.LEADER, Target.Role.ONE, Target.Role.ONE))
         .with(FaultOption.NAME, Runbook.Declaration.named(family.name()));

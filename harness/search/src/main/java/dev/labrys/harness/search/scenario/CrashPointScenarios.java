@@ -1,7 +1,7 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.harness.search.scenario.Steps.batch;
-import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.batch;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
 import static dev.labrys.nemesis.FaultKind.CRASH_POINT;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
 import static dev.labrys.nemesis.FaultKind.KILL;
@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 /// The scenarios that crash a node at each write, sync and rename of the rare updates of a server's
 /// files.
 final class CrashPointScenarios {
-  private static final List<Need> NEEDS =
-      List.of(Need.SIMULATED_SERVERS, Need.fault(CRASH_POINT.example()));
+  private static final List<ScenarioRequirement> NEEDS =
+      List.of(
+          ScenarioRequirement.SIMULATED_SERVERS, ScenarioRequirement.fault(CRASH_POINT.example()));
 
   static final Scenario FIRST_START =
       new Scenario(
@@ -47,7 +48,9 @@ final class CrashPointScenarios {
           new Scenario.Weight(600, 1_000, 1_000),
           Stream.concat(
                   NEEDS.stream(),
-                  Stream.of(Need.that(cluster -> cluster.nodes() == 1, "it needs a single node")))
+                  Stream.of(
+                      ScenarioRequirement.that(
+                          cluster -> cluster.nodes() == 1, "it needs a single node")))
               .toList(),
           CrashPointScenarios::firstStart);
 
@@ -74,7 +77,7 @@ final class CrashPointScenarios {
   }
 
   private static Experiment maintenance(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     if (run.cluster().nodes() > 2 && run.cluster().allows(REMOVE.on(ONE)) && draw.chance(25)) {
       return membership(run);
     }
@@ -100,7 +103,7 @@ final class CrashPointScenarios {
   }
 
   private static Experiment membership(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     List<NodeId> nodes = run.steps().shuffledNodes();
     Target leaving = Target.of(nodes.subList(0, 1));
     // A node that joins without its data may give up unless the others are there.
@@ -134,18 +137,19 @@ final class CrashPointScenarios {
   }
 
   private static List<Step> activities(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     DrawnCluster cluster = run.cluster();
     List<Step> snapshot =
         cluster.possible(List.of(SNAPSHOT.on(ALL))).stream()
-            .map(fault -> run.steps().after(1.5, Steps.begin(fault)))
+            .map(fault -> run.steps().after(1.5, ScenarioSteps.begin(fault)))
             .toList();
     // Servers also compact by themselves, and a node that has been away then needs a snapshot.
     List<Step> activities =
         new ArrayList<>(
             List.of(
                 batch(
-                    Stream.concat(Stream.of(Steps.delay(draw.exactly(1))), snapshot.stream())
+                    Stream.concat(
+                            Stream.of(ScenarioSteps.delay(draw.exactly(1))), snapshot.stream())
                         .toList())));
     for (Fault absence : cluster.possible(List.of(KILL.on(ONE), ISOLATE.on(ONE)))) {
       activities.add(inject(absence, draw.exactly(2.5), snapshot.toArray(Step[]::new)));
@@ -155,7 +159,7 @@ final class CrashPointScenarios {
         .forEach(family ->
             activities.add(
                 family.effects().contains(FaultEffect.INSTANTANEOUS)
-                    ? Steps.begin(CommandsScenario.fault(family, draw))
+                    ? ScenarioSteps.begin(CommandsScenario.fault(family, draw))
                     : inject(CommandsScenario.fault(family, draw), draw.exactly(1))));
     return activities;
   }

@@ -2,7 +2,7 @@ package dev.labrys.harness.search.scenario;
 
 import static dev.labrys.cluster.NodeFiles.DamageType.BIT_FLIP;
 import static dev.labrys.cluster.NodeFiles.DamageType.TRUNCATE;
-import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
 import static dev.labrys.nemesis.FaultKind.CORRUPT;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.FaultKind.STOP;
@@ -33,16 +33,16 @@ final class DamagedFile {
           "Between failovers, the logs or snapshots of a minority are damaged",
           new Scenario.Weight(1, 26, 70),
           List.of(
-              Need.SPARE_NODE,
-              Need.tolerance(Tolerance.CORRUPT_FILES),
-              Need.fault(CORRUPT.on(ONE).with(DAMAGE_TYPE, BIT_FLIP)),
-              Need.anyFault(Steps.DEPOSING)),
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.tolerance(Tolerance.CORRUPT_FILES),
+              ScenarioRequirement.fault(CORRUPT.on(ONE).with(DAMAGE_TYPE, BIT_FLIP)),
+              ScenarioRequirement.anyFault(ScenarioSteps.DEPOSING)),
           DamagedFile::draw);
 
   private DamagedFile() {}
 
   private static Experiment draw(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     DrawnCluster cluster = run.cluster();
     // Any two nodes may be most of one group.
     int size = cluster.plan().topology().isSingleGroup() ? (cluster.nodes() - 1) / 2 : 1;
@@ -58,10 +58,10 @@ final class DamagedFile {
             new Task.Sequence(
                 List.of(
                     inject(damage, draw.shortRange(0.3, 1)),
-                    Steps.delay(draw.shortRange(0.5, 1)),
+                    ScenarioSteps.delay(draw.shortRange(0.5, 1)),
                     run.steps().failover())));
     double start = cluster.profile().warmUp + draw.between(0.1, 0.3) * run.timing().phaseLength();
-    List<Step> steps = new ArrayList<>(List.of(Steps.delay(draw.exactly(start))));
+    List<Step> steps = new ArrayList<>(List.of(ScenarioSteps.delay(draw.exactly(start))));
     // A node can often rebuild its state until it has written a snapshot, or the indexes of a clean
     // shutdown.
     List<Fault> checkpoints = new ArrayList<>(List.of(SNAPSHOT.on(Target.Role.ALL)));
@@ -69,8 +69,8 @@ final class DamagedFile {
       checkpoints.add(STOP.on(draw.chance(50) ? minority : Target.Role.ALL));
     }
     for (Fault checkpoint : cluster.possible(checkpoints)) {
-      steps.add(Steps.briefly(checkpoint, draw.shortRange(0.3, 1)));
-      steps.add(Steps.delay(draw.shortRange(1, 2)));
+      steps.add(ScenarioSteps.briefly(checkpoint, draw.shortRange(0.3, 1)));
+      steps.add(ScenarioSteps.delay(draw.shortRange(1, 2)));
     }
     double end = Math.min(run.end() + CHECKPOINT_TIME, run.timing().maxLength());
     steps.add(round.until(draw.nanos(end), draw.shortRange(0.5, 2)));

@@ -17,9 +17,9 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.Tolerance;
 import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.FaultFeasibility;
 import dev.labrys.nemesis.FaultKind;
 import dev.labrys.nemesis.FaultOption;
-import dev.labrys.nemesis.Feasible;
 import dev.labrys.nemesis.Target;
 import java.util.EnumSet;
 import java.util.List;
@@ -115,8 +115,8 @@ record DrawnCluster(
     if (!plan.tolerates(fault) || (fault.changesMembers() && !toleratesChange(fault))) {
       return Optional.of("the system does not tolerate '%s'".formatted(fault.kind()));
     }
-    return Feasible.unsupported(List.of(fault), capabilities).stream()
-        .map(Feasible.Unsupported::reason)
+    return FaultFeasibility.unsupported(List.of(fault), capabilities).stream()
+        .map(FaultFeasibility.Unsupported::reason)
         .findFirst();
   }
 
@@ -131,7 +131,7 @@ record DrawnCluster(
 
   private boolean affectsOnlyMinority(Fault fault) {
     if (fault.find(FaultOption.LINKS).isPresent()) {
-      return Feasible.sparesMajority(fault, plan.nodeNames());
+      return FaultFeasibility.sparesMajority(fault, plan.nodeNames());
     }
     return fault.kind() == SPLIT
         ? nodes() % 2 == 1 && fault.get(LAYOUT) == HALVES

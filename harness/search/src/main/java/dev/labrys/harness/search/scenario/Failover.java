@@ -12,7 +12,8 @@ final class Failover {
           "failover",
           "One leader after another is deposed, and voters crash during elections",
           new Scenario.Weight(2, 100, 64),
-          List.of(Need.SPARE_NODE, Need.anyFault(Steps.DEPOSING)),
+          List.of(
+              ScenarioRequirement.SPARE_NODE, ScenarioRequirement.anyFault(ScenarioSteps.DEPOSING)),
           run -> run.withRandomEnding(run.phases(phase -> steps(run, phase)), run.end()));
 
   private Failover() {}

@@ -9,9 +9,9 @@ import static dev.labrys.cluster.CrashTrigger.After.UNSYNCED_SEND;
 import static dev.labrys.cluster.CrashTrigger.After.VOTE;
 import static dev.labrys.cluster.CrashTrigger.After.VOTE_REQUEST;
 import static dev.labrys.cluster.CrashTrigger.After.WRITE;
-import static dev.labrys.harness.search.scenario.Steps.begin;
-import static dev.labrys.harness.search.scenario.Steps.delay;
-import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.begin;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.delay;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
 import static dev.labrys.nemesis.Fault.Direction.BOTH;
 import static dev.labrys.nemesis.Fault.Direction.INBOUND;
 import static dev.labrys.nemesis.Fault.Direction.OUTBOUND;
@@ -81,14 +81,15 @@ import java.util.stream.Stream;
 ///
 /// It draws only faults that Raft must tolerate. Disk loss is not one of them, because the node may
 /// forget its vote.
-record FaultMix(Draw draw, DrawnCluster cluster) {
+record FaultMix(RandomDraw draw, DrawnCluster cluster) {
   private static final int MAX_ATTEMPTS = 1_000;
 
   /// The need for at least one of the faults that this class draws.
-  static final Need ANY_FAULT =
-      Need.that(
+  static final ScenarioRequirement ANY_FAULT =
+      ScenarioRequirement.that(
           cluster ->
-              new FaultMix(new Draw(new Seed(0).stream("faults"), ClusterProfile.SECOND), cluster)
+              new FaultMix(
+                      new RandomDraw(new Seed(0).stream("faults"), ClusterProfile.SECOND), cluster)
                   .faults(MAX_ATTEMPTS)
                   .findAny()
                   .isPresent(),
@@ -122,7 +123,7 @@ record FaultMix(Draw draw, DrawnCluster cluster) {
     }
     Fault inner = losesPower ? POWER_LOSS.on(ALL) : fault();
     Step delay = delay(losesPower ? draw.range(0.02, 0.1) : draw.range(0.2, 3));
-    return new Step[] {delay, Steps.briefly(inner, draw.range(0.2, 5))};
+    return new Step[] {delay, ScenarioSteps.briefly(inner, draw.range(0.2, 5))};
   }
 
   /// Draws bursts of messages that arrive in a later term, or none. Between bursts, the cluster

@@ -1,7 +1,7 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.harness.search.scenario.Steps.batch;
-import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.batch;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
 import static dev.labrys.nemesis.FaultKind.DEMOTE;
 import static dev.labrys.nemesis.FaultKind.DISK_SLOW;
 import static dev.labrys.nemesis.FaultKind.POWER_LOSS;
@@ -31,13 +31,13 @@ final class FewVoters {
           "few-voters",
           "Leaders fail while some or all others are learners or removed",
           new Scenario.Weight(55, 1, 1),
-          Churn.SCENARIO.needs(),
+          MembershipChurnScenario.SCENARIO.needs(),
           FewVoters::draw);
 
   private FewVoters() {}
 
   private static Experiment draw(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     double end = 15;
     boolean isSole = run.cluster().nodes() <= 3 || draw.chance(40);
     FaultKind kind = draw.chance(75) && run.cluster().allows(DEMOTE.on(ONE)) ? DEMOTE : REMOVE;
@@ -47,7 +47,7 @@ final class FewVoters {
     List<Step> faults =
         new ArrayList<>(isSole ? List.of() : Adversarial.tactics(run, Tactic.Kind.values()));
     if (faults.isEmpty()) {
-      faults.addAll(Bursts.inSituations(run, end));
+      faults.addAll(FaultBurstScenarios.inSituations(run, end));
       // Only a restart deposes a sole voter.
       run.cluster()
           .possible(List.of(POWER_LOSS.on(LEADER)))
@@ -64,21 +64,21 @@ final class FewVoters {
   /// Draws a run that goes from two voters to one and back. Each of these changes needs both nodes,
   /// but leaves one to decide alone.
   private static Experiment drawPair(ScenarioBuilder run, FaultKind kind) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     double end = 12;
     List<Step> changes = new ArrayList<>(Adversarial.tactics(run, Tactic.Kind.LOST_CHANGES));
     changes.add(
         inject(kind.on(LEADER), draw.range(1, 4)).until(draw.nanos(end), draw.range(0.5, 2)));
     Fault slow = DISK_SLOW.on(ALL).with(DELAY, draw.duration(draw.any(0.3, 1)));
     if (draw.chance(30) && run.cluster().allows(slow)) {
-      changes.add(Steps.begin(slow));
+      changes.add(ScenarioSteps.begin(slow));
     } else {
       changes.addAll(run.steps().background(end));
     }
     List<Step> steps = new ArrayList<>(List.of(run.steps().after(1, batch(changes))));
     List<NodeId> others = run.steps().shuffledNodes().subList(2, run.cluster().nodes());
     if (!others.isEmpty()) {
-      steps.add(Steps.begin(kind.on(Target.of(others))));
+      steps.add(ScenarioSteps.begin(kind.on(Target.of(others))));
     }
     return run.intense(steps, run.cluster().profile().warmUp, end);
   }

@@ -1,8 +1,8 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.harness.search.scenario.Steps.begin;
-import static dev.labrys.harness.search.scenario.Steps.delay;
-import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.begin;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.delay;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
 import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
 import static dev.labrys.nemesis.Target.Role.ALL;
@@ -30,13 +30,13 @@ final class LaggingFollower {
           "lagging-follower",
           "A minority is down while the others take a snapshot, if they can",
           new Scenario.Weight(1, 30, 30),
-          List.of(Need.SPARE_NODE, Need.fault(KILL_MINORITY)),
+          List.of(ScenarioRequirement.SPARE_NODE, ScenarioRequirement.fault(KILL_MINORITY)),
           LaggingFollower::draw);
 
   private LaggingFollower() {}
 
   private static Experiment draw(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     boolean isRealTime = !run.cluster().hasVirtualTime();
     double down = isRealTime ? Math.clamp((double) MIN_REAL_DOWNTIME / draw.nanos(1), 4, 10) : 4;
     // A former leader may also have entries that conflict with the snapshot.

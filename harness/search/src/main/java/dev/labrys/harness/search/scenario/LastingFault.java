@@ -28,9 +28,9 @@ final class LastingFault {
           "Links stay cut, lossy or flapping, but a majority is fully connected",
           new Scenario.Weight(8, 8, 8),
           List.of(
-              Need.SPARE_NODE,
-              Need.tolerance(Tolerance.PARTIAL_PARTITIONS),
-              Need.fault(FaultKind.CUT.example())),
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.tolerance(Tolerance.PARTIAL_PARTITIONS),
+              ScenarioRequirement.fault(FaultKind.CUT.example())),
           run -> lasting(run, links(run)));
 
   static final Scenario DISK =
@@ -39,9 +39,9 @@ final class LastingFault {
           "The disk of the leader, or of a minority, hangs",
           new Scenario.Weight(2, 4, 4),
           List.of(
-              Need.SPARE_NODE,
-              Need.tolerance(Tolerance.STALLED_DISKS),
-              Need.fault(FaultKind.DISK_STALL.on(Target.Role.LEADER))),
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.tolerance(Tolerance.STALLED_DISKS),
+              ScenarioRequirement.fault(FaultKind.DISK_STALL.on(Target.Role.LEADER))),
           run ->
               lasting(
                   run,
@@ -55,9 +55,9 @@ final class LastingFault {
           "All wall clocks jump, just after the leader is lost",
           new Scenario.Weight(2, 4, 4),
           List.of(
-              Need.SPARE_NODE,
-              Need.fault(FaultKind.CLOCK_JUMP.on(Target.Role.ALL)),
-              Need.anyFault(AvailabilityPlan.LOSSES)),
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.fault(FaultKind.CLOCK_JUMP.on(Target.Role.ALL)),
+              ScenarioRequirement.anyFault(AvailabilityPlan.LOSSES)),
           LastingFault::wrongClocks);
 
   private LastingFault() {}
@@ -65,7 +65,7 @@ final class LastingFault {
   /// Draws a fault of any links but those within one majority, which usually does not include the
   /// leader.
   private static Fault links(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     int nodes = run.cluster().nodes();
     List<NodeId> order = Link.placeholders(nodes);
     int first = draw.chance(70) ? 1 : 0;
@@ -117,7 +117,8 @@ final class LastingFault {
             .with(FaultOption.OFFSET, Duration.ofMinutes((long) run.draw().any(-10, -10, 10)));
     return run.judged(recovery -> {
       AvailabilityPlan times = run.cluster().plan().availabilityPlan(recovery, _ -> true);
-      Plan.Step skew = Steps.inject(jump, new TimeRange(times.windowNanos(), times.windowNanos()));
+      Plan.Step skew =
+          ScenarioSteps.inject(jump, new TimeRange(times.windowNanos(), times.windowNanos()));
       return new Plan(
           List.of(
               Plan.Step.of(

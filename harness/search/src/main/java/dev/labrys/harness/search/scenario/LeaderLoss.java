@@ -1,7 +1,7 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.harness.search.scenario.Steps.delay;
-import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.delay;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
 import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.FaultKind.PAUSE;
@@ -19,7 +19,9 @@ final class LeaderLoss {
           "leader-in-minority",
           "The leader and a minority are cut off until the others elect a leader",
           Scenario.Weight.LOW,
-          List.of(Need.nodes(5), Need.fault(ISOLATE.on(MINORITY_WITH_LEADER))),
+          List.of(
+              ScenarioRequirement.nodes(5),
+              ScenarioRequirement.fault(ISOLATE.on(MINORITY_WITH_LEADER))),
           run ->
               run.repeating(
                   run.steps()
@@ -33,7 +35,7 @@ final class LeaderLoss {
           "isolated-leader",
           "The leader is cut off from the others while its clients read and write",
           Scenario.Weight.LOW,
-          List.of(Need.SPARE_NODE, Need.fault(ISOLATE.on(LEADER))),
+          List.of(ScenarioRequirement.SPARE_NODE, ScenarioRequirement.fault(ISOLATE.on(LEADER))),
           run ->
               run.repeating(
                   run.steps().depose(ISOLATE.on(LEADER), delay(run.draw().shortRange(1, 2)))));
@@ -45,7 +47,7 @@ final class LeaderLoss {
           "paused-leader",
           "The leader is paused until it has a successor",
           Scenario.Weight.LOW,
-          List.of(Need.SPARE_NODE, Need.fault(PAUSE.on(LEADER))),
+          List.of(ScenarioRequirement.SPARE_NODE, ScenarioRequirement.fault(PAUSE.on(LEADER))),
           run ->
               run.repeating(run.steps().depose(PAUSE.on(LEADER), delay(run.draw().range(1, 3)))));
 
@@ -56,7 +58,7 @@ final class LeaderLoss {
           "killed-successor",
           "The leader is killed, and so is its successor as soon as it is elected",
           Scenario.Weight.LOW,
-          List.of(Need.SPARE_NODE, Need.fault(KILL.on(LEADER))),
+          List.of(ScenarioRequirement.SPARE_NODE, ScenarioRequirement.fault(KILL.on(LEADER))),
           run ->
               run.repeating(
                   run.steps()

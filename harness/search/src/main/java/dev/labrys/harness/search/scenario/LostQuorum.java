@@ -1,6 +1,6 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
 import static dev.labrys.nemesis.FaultKind.DISK_STALL;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
 import static dev.labrys.nemesis.FaultKind.KILL;
@@ -24,19 +24,19 @@ final class LostQuorum {
           "All followers fail, and other faults interrupt their slow recovery",
           new Scenario.Weight(120, 1, 1),
           List.of(
-              Need.SIMULATED_SERVERS,
-              Need.SPARE_NODE,
-              Need.that(
+              ScenarioRequirement.SIMULATED_SERVERS,
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.that(
                   cluster -> cluster.system().reportsStatus(), "it needs the status of nodes"),
-              Need.fault(KILL.on(FOLLOWERS)),
-              Need.fault(ISOLATE.on(LEADER)),
-              Need.fault(DISK_STALL.on(FOLLOWERS))),
+              ScenarioRequirement.fault(KILL.on(FOLLOWERS)),
+              ScenarioRequirement.fault(ISOLATE.on(LEADER)),
+              ScenarioRequirement.fault(DISK_STALL.on(FOLLOWERS))),
           LostQuorum::draw);
 
   private LostQuorum() {}
 
   private static Experiment draw(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
 
     double outage = draw.between(1, 2);
     double recovery = draw.between(0.2, 0.8);
@@ -52,7 +52,7 @@ final class LostQuorum {
                     inject(
                         draw.any(KILL, KILL, ISOLATE)
                             .on(
-                                Need.STEPS.unmetBy(run.cluster()).isEmpty()
+                                ScenarioRequirement.STEPS.unmetBy(run.cluster()).isEmpty()
                                     ? draw.any(ACTOR, ACTOR, ACTOR, MINORITY)
                                     : MINORITY),
                         draw.range(0.1, 1))));
@@ -62,7 +62,7 @@ final class LostQuorum {
             ? Condition.NOW
             : Condition.of(Situation.NEW_LEADER);
     // The actor remains the first leader, even while there is none.
-    Step once = run.steps().after(1.5, Steps.batch(steps)).when(start);
+    Step once = run.steps().after(1.5, ScenarioSteps.batch(steps)).when(start);
     return run.healed(List.of(once), run.cluster().profile().warmUp + 6);
   }
 }

@@ -1,7 +1,7 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.harness.search.scenario.Steps.batch;
-import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.batch;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
 import static dev.labrys.nemesis.FaultKind.REMOVE;
 import static dev.labrys.nemesis.Target.Role.LEADER;
 import static dev.labrys.nemesis.Target.Role.ONE;
@@ -25,20 +25,22 @@ final class Membership {
           "Nodes are removed and added again, during failovers if they can be",
           new Scenario.Weight(2, 40, 40),
           List.of(
-              Need.SPARE_NODE, Need.tolerance(Tolerance.MEMBERSHIP_CHANGES), Need.fault(REMOVAL)),
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.tolerance(Tolerance.MEMBERSHIP_CHANGES),
+              ScenarioRequirement.fault(REMOVAL)),
           Membership::draw);
 
   private Membership() {}
 
   private static Experiment draw(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     long until = draw.nanos(run.end());
     List<Step> steps = new ArrayList<>();
     if (run.cluster().rejoinsEmpty()) {
       steps.add(inject(REMOVAL, draw.shortRange(2, 4)).until(until, draw.shortRange(3, 6)));
     } else {
       steps.add(inject(REMOVAL, draw.range(1, 2)).until(until, draw.range(1, 2)));
-      if (!run.cluster().possible(Steps.DEPOSING).isEmpty()) {
+      if (!run.cluster().possible(ScenarioSteps.DEPOSING).isEmpty()) {
         steps.add(run.steps().failover().until(until, draw.range(1, 5)));
       }
       run.steps().slowNetwork(run.end()).ifPresent(steps::add);

@@ -20,7 +20,7 @@ final class Mixed {
   static List<Step> steps(ScenarioBuilder run, ScenarioBuilder.Phase phase) {
     List<Step> steps = new ArrayList<>(run.mix().repeating(phase.endNanos()));
     run.steps().occasionalSlowNetwork(phase.length()).ifPresent(steps::add);
-    double latest = Math.max(0, phase.length() - Steps.MAX_FAILOVER);
+    double latest = Math.max(0, phase.length() - ScenarioSteps.MAX_FAILOVER);
     steps.addAll(run.steps().racedFailover(phase.start() + run.draw().between(0, latest)));
     return steps;
   }

@@ -13,10 +13,10 @@ final class PartialPartition {
           "After failovers, a minority stays down or connected in one direction",
           new Scenario.Weight(20, 4, 4),
           List.of(
-              Need.SPARE_NODE,
-              Need.tolerance(Tolerance.PARTIAL_PARTITIONS),
-              Need.anyFault(Steps.DEPOSING),
-              Need.anyFault(ScenarioBuilder.PARTIAL_PARTITIONS)),
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.tolerance(Tolerance.PARTIAL_PARTITIONS),
+              ScenarioRequirement.anyFault(ScenarioSteps.DEPOSING),
+              ScenarioRequirement.anyFault(ScenarioBuilder.PARTIAL_PARTITIONS)),
           run -> run.partitioned(run.phases(phase -> steps(run, phase)), run.end()));
 
   private PartialPartition() {}

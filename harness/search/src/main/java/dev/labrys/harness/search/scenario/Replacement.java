@@ -20,17 +20,17 @@ final class Replacement {
           "Nodes leave for good, and others join under new identities",
           new Scenario.Weight(60, 1, 1),
           List.of(
-              Need.STEPS,
-              Need.nodes(3),
-              Need.tolerance(Tolerance.REPLACEMENTS),
-              Need.tolerance(Tolerance.NEW_NODES),
-              Need.fault(RETIRE.example())),
+              ScenarioRequirement.STEPS,
+              ScenarioRequirement.nodes(3),
+              ScenarioRequirement.tolerance(Tolerance.REPLACEMENTS),
+              ScenarioRequirement.tolerance(Tolerance.NEW_NODES),
+              ScenarioRequirement.fault(RETIRE.example())),
           Replacement::draw);
 
   private Replacement() {}
 
   private static Experiment draw(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     double end = 14;
     List<NodeId> nodes = run.cluster().plan().nodeNames();
     int spares = nodes.size() > 4 && draw.chance(70) ? 2 : 1;
@@ -38,12 +38,15 @@ final class Replacement {
     for (int i = 0; i < spares; i++) {
       double join = draw.between(3, 8);
       steps.add(
-          Steps.inject(REMOVE.on(Target.of(List.of(nodes.reversed().get(i)))), draw.exactly(join)));
+          ScenarioSteps.inject(
+              REMOVE.on(Target.of(List.of(nodes.reversed().get(i)))), draw.exactly(join)));
       steps.add(
-          Steps.begin(RETIRE.on(Target.of(List.of(nodes.get(i)))))
+          ScenarioSteps.begin(RETIRE.on(Target.of(List.of(nodes.get(i)))))
               .at(draw.nanos(join + draw.between(-1, 2))));
     }
-    steps.add(Steps.batch(Bursts.inSituations(run, end)).at(draw.nanos(draw.between(2, 4))));
+    steps.add(
+        ScenarioSteps.batch(FaultBurstScenarios.inSituations(run, end))
+            .at(draw.nanos(draw.between(2, 4))));
     steps.addAll(run.steps().background(end));
     return run.intense(steps, 0, end);
   }

@@ -16,7 +16,7 @@ public record Scenario(
     String name,
     String description,
     Weight weight,
-    List<Need> needs,
+    List<ScenarioRequirement> needs,
     Function<ScenarioBuilder, Experiment> draw) {
 
   /// How often a scenario is drawn with each [ClusterProfile], relative to the others. Simulated

@@ -1,6 +1,6 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.harness.search.scenario.Steps.batch;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.batch;
 import static dev.labrys.nemesis.Fault.Direction.INBOUND;
 import static dev.labrys.nemesis.Fault.Direction.OUTBOUND;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
@@ -32,7 +32,7 @@ import java.util.function.Function;
 /// Makes a run from the steps that a scenario draws, by adding an ending, a load and a recovery
 /// bound. Times are in election timeouts.
 record ScenarioBuilder(
-    String name, long seed, Draw draw, DrawnCluster cluster, ClusterProfile.Timing timing) {
+    String name, long seed, RandomDraw draw, DrawnCluster cluster, ClusterProfile.Timing timing) {
   /// The faults of a minority that end a run with a partial partition, if the drawn one can't.
   static final List<Fault> PARTIAL_PARTITIONS =
       List.of(KILL.on(MINORITY), ISOLATE.on(ONE).with(DIRECTION, INBOUND));
@@ -40,8 +40,8 @@ record ScenarioBuilder(
   /// A part of a run whose faults are drawn independently of the other parts.
   record Phase(double start, double length, long endNanos) {}
 
-  Steps steps() {
-    return new Steps(draw, cluster);
+  ScenarioSteps steps() {
+    return new ScenarioSteps(draw, cluster);
   }
 
   FaultMix mix() {
@@ -128,7 +128,7 @@ record ScenarioBuilder(
       return build(new Plan(steps, new Plan.Ending(draw.nanos(end), List.of(KILL.on(LEADER)), 0)));
     }
     Target minority = draw.any(ACTOR, PEER, LEADER, MINORITY_WITH_LEADER, MINORITY);
-    return interrupted(steps, end, minority, Bursts.situations(draw), 0.6 * end);
+    return interrupted(steps, end, minority, FaultBurstScenarios.situations(draw), 0.6 * end);
   }
 
   /// Returns a run in which a minority is lost for good in the middle of an operation: at the first
@@ -210,7 +210,7 @@ record ScenarioBuilder(
         .name(name)
         .seed(seed)
         .load(
-            new LoadDraw(draw, cluster)
+            new RandomLoadPicker(draw, cluster)
                 .load(
                     Duration.ofNanos(timeNanos),
                     timeout,

@@ -1,7 +1,7 @@
 package dev.labrys.harness.search.scenario;
 
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.history.record.Milestone;
+import dev.labrys.history.record.ServerMilestone;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,8 +15,9 @@ public final class Scenarios {
           "A minority with the leader is away for longer than the recovery bound",
           new Scenario.Weight(8, 4, 4),
           List.of(
-              Need.SPARE_NODE,
-              cluster -> Need.anyFault(cluster.plan().minorityLosses()).unmetBy(cluster)),
+              ScenarioRequirement.SPARE_NODE,
+              cluster ->
+                  ScenarioRequirement.anyFault(cluster.plan().minorityLosses()).unmetBy(cluster)),
           ScenarioBuilder::availability);
 
   /// All scenarios, in the order of a real hunt's first runs. The five after the upgrades have
@@ -42,21 +43,21 @@ public final class Scenarios {
           LastingFault.CLOCKS,
           DamagedFile.SCENARIO,
           Blackout.SCENARIO,
-          SoleWitness.SCENARIO,
+          SoleWitnessScenario.SCENARIO,
           ColdStart.SCENARIO,
-          Idle.SCENARIO,
+          IdleClientsScenario.SCENARIO,
           StalledLeader.SCENARIO,
           Adversarial.SCENARIO,
           Adversarial.DIVERGENCE,
           Adversarial.PENDING_WRITES,
           Snapshots.SCENARIO,
-          Storm.SCENARIO,
-          Churn.SCENARIO,
+          ElectionStormScenario.SCENARIO,
+          MembershipChurnScenario.SCENARIO,
           FewVoters.SCENARIO,
-          Growth.SCENARIO,
-          Bursts.AT_STEPS,
-          Bursts.IN_SITUATIONS,
-          Interruption.SCENARIO,
+          NodeJoinScenario.SCENARIO,
+          FaultBurstScenarios.AT_STEPS,
+          FaultBurstScenarios.IN_SITUATIONS,
+          InterruptionScenario.SCENARIO,
           LostQuorum.SCENARIO,
           StaggeredReturn.SCENARIO,
           Replacement.SCENARIO,
@@ -80,7 +81,7 @@ public final class Scenarios {
   }
 
   /// Returns the scenario that is most likely to reach a milestone on a real cluster.
-  public static Scenario reaching(Milestone milestone) {
+  public static Scenario reaching(ServerMilestone milestone) {
     return switch (milestone) {
       case SNAPSHOT_TRANSFER, COMPACTION -> LaggingFollower.SCENARIO;
       case MEMBERSHIP_CHANGE -> Membership.SCENARIO;

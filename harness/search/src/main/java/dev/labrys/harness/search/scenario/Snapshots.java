@@ -1,8 +1,8 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.harness.search.scenario.Steps.batch;
-import static dev.labrys.harness.search.scenario.Steps.begin;
-import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.batch;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.begin;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
 import static dev.labrys.history.record.node.Situation.SNAPSHOT_INSTALLED;
 import static dev.labrys.history.record.node.Situation.SNAPSHOT_SENT;
 import static dev.labrys.nemesis.Fault.Direction.OUTBOUND;
@@ -37,11 +37,11 @@ final class Snapshots {
           "Nodes keep falling behind, and their snapshots are late or interrupted",
           new Scenario.Weight(110, 1, 1),
           List.of(
-              Need.VIRTUAL_TIME,
-              Need.SPARE_NODE,
-              Need.fault(ADVERSARY.on(ALL)),
-              Need.fault(ISOLATE.on(ONE)),
-              Need.fault(SNAPSHOT.on(ALL))),
+              ScenarioRequirement.VIRTUAL_TIME,
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.fault(ADVERSARY.on(ALL)),
+              ScenarioRequirement.fault(ISOLATE.on(ONE)),
+              ScenarioRequirement.fault(SNAPSHOT.on(ALL))),
           Snapshots::draw);
 
   private static final double END = 12;
@@ -49,7 +49,7 @@ final class Snapshots {
   private Snapshots() {}
 
   private static Experiment draw(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     List<Step> steps = transfers(run);
     Fault change = draw.any(DEMOTE, REMOVE).on(ONE);
     boolean changesMembers = draw.chance(45) && run.cluster().allows(change);
@@ -63,7 +63,7 @@ final class Snapshots {
   }
 
   private static List<Step> transfers(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     long end = draw.nanos(END);
     List<Step> steps = new ArrayList<>(Adversarial.tactics(run, Tactic.Kind.SLOW_SNAPSHOTS));
     if (draw.chance(80)) {
@@ -77,12 +77,12 @@ final class Snapshots {
     steps.add(inject(draw.anyOf(absences), draw.range(0.5, 2)).until(end, draw.range(0.3, 1.5)));
     if (draw.chance(40)) {
       steps.add(
-          Bursts.burst(run)
+          FaultBurstScenarios.burst(run)
               .when(Condition.of(draw.any(SNAPSHOT_SENT, SNAPSHOT_INSTALLED)))
               .until(end, draw.range(0.3, 2)));
     }
     run.steps().tornUpdates(END).ifPresent(steps::add);
-    steps.add(run.steps().depose(ISOLATE.on(LEADER), Steps.delay(draw.upTo(1))));
+    steps.add(run.steps().depose(ISOLATE.on(LEADER), ScenarioSteps.delay(draw.upTo(1))));
     return steps;
   }
 }

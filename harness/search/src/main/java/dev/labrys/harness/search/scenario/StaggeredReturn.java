@@ -1,6 +1,6 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
 import static dev.labrys.nemesis.FaultKind.ISOLATE;
 import static dev.labrys.nemesis.FaultKind.KILL;
 import static dev.labrys.nemesis.Target.Role.LEADER;
@@ -20,16 +20,16 @@ final class StaggeredReturn {
           "Nodes that have missed writes return before and after a failover",
           new Scenario.Weight(120, 1, 1),
           List.of(
-              Need.SIMULATED_SERVERS,
-              Need.SPARE_NODE,
-              Need.fault(KILL.on(ONE)),
-              Need.fault(ISOLATE.on(ONE))),
+              ScenarioRequirement.SIMULATED_SERVERS,
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.fault(KILL.on(ONE)),
+              ScenarioRequirement.fault(ISOLATE.on(ONE))),
           StaggeredReturn::draw);
 
   private StaggeredReturn() {}
 
   private static Experiment draw(ScenarioBuilder run) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     double start = run.cluster().profile().warmUp;
     FaultKind kind = draw.any(KILL, KILL, ISOLATE);
     List<Step> steps =
@@ -38,6 +38,6 @@ final class StaggeredReturn {
             inject(kind.on(ONE), draw.range(0.7, 1.5))
                 .until(draw.nanos(start + 3), draw.range(0.05, 0.2)),
             run.steps().after(draw.between(3.2, 4), inject(kind.on(LEADER), draw.range(1, 2))));
-    return run.healed(List.of(Steps.batch(steps).at(draw.nanos(start))), start + 6);
+    return run.healed(List.of(ScenarioSteps.batch(steps).at(draw.nanos(start))), start + 6);
   }
 }

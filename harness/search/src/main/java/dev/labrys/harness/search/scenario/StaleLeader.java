@@ -1,7 +1,7 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.harness.search.scenario.Steps.delay;
-import static dev.labrys.harness.search.scenario.Steps.inject;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.delay;
+import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
 import static dev.labrys.nemesis.Fault.Direction.INBOUND;
 import static dev.labrys.nemesis.FaultKind.LATENCY;
 import static dev.labrys.nemesis.FaultKind.PAUSE;
@@ -31,9 +31,9 @@ final class StaleLeader {
           "A paused leader resumes to messages that predate its successor",
           new Scenario.Weight(2, 32, 80),
           List.of(
-              Need.SPARE_NODE,
-              Need.fault(PAUSE_LEADER),
-              Need.fault(deafLeader(Duration.ofSeconds(1)))),
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.fault(PAUSE_LEADER),
+              ScenarioRequirement.fault(deafLeader(Duration.ofSeconds(1)))),
           StaleLeader::draw);
 
   private StaleLeader() {}
@@ -44,12 +44,12 @@ final class StaleLeader {
     return run.cluster().profile() == ClusterProfile.BINARIES
             && run.cluster().plan().operations().hasKeyValue()
             && run.draw().chance(75)
-        ? LoadDraw.withConstantReads(run.healed(steps, run.end()))
+        ? RandomLoadPicker.withConstantReads(run.healed(steps, run.end()))
         : run.withRandomEnding(steps, run.end());
   }
 
   private static List<Step> steps(ScenarioBuilder run, ScenarioBuilder.Phase phase) {
-    Draw draw = run.draw();
+    RandomDraw draw = run.draw();
     double delay = draw.between(1.3, 2);
     double beforePause = draw.between(0.25, 0.6);
     Step stale =

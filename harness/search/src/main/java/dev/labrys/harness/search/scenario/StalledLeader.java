@@ -19,10 +19,10 @@ final class StalledLeader {
           "The leader stalls after it replicates a command, and clients stay away",
           Scenario.Weight.LOW,
           List.of(
-              Need.SPARE_NODE,
-              Need.tolerance(Tolerance.IDLE_PERIODS),
-              Need.fault(CUT_CLIENTS.on(ALL)),
-              Need.that(
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.tolerance(Tolerance.IDLE_PERIODS),
+              ScenarioRequirement.fault(CUT_CLIENTS.on(ALL)),
+              ScenarioRequirement.that(
                   cluster ->
                       !possible(cluster, Duration.ofSeconds(1), Duration.ofSeconds(1)).isEmpty(),
                   "the leader can neither have its timers stalled, nor be cut off and paused")),

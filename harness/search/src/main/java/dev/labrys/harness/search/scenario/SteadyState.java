@@ -16,9 +16,10 @@ final class SteadyState {
           "A single failover is followed by a long period without faults",
           new Scenario.Weight(20, 1, 1),
           List.of(
-              Need.that(cluster -> cluster.runsLibrary(), "it needs a simulated library"),
-              Need.SPARE_NODE,
-              Need.fault(ISOLATE.on(LEADER))),
+              ScenarioRequirement.that(
+                  cluster -> cluster.runsLibrary(), "it needs a simulated library"),
+              ScenarioRequirement.SPARE_NODE,
+              ScenarioRequirement.fault(ISOLATE.on(LEADER))),
           SteadyState::draw);
 
   private SteadyState() {}
@@ -29,7 +30,8 @@ final class SteadyState {
         run.build(
             new Plan(
                 run.steps().singleFailover(start).stream().toList(),
-                new Plan.Ending(run.draw().nanos(start + Steps.MAX_FAILOVER), List.of(), 0)));
-    return run.draw().chance(50) ? LoadDraw.withSparseRequests(experiment) : experiment;
+                new Plan.Ending(
+                    run.draw().nanos(start + ScenarioSteps.MAX_FAILOVER), List.of(), 0)));
+    return run.draw().chance(50) ? RandomLoadPicker.withSparseRequests(experiment) : experiment;
   }
 }

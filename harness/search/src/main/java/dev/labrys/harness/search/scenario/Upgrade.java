@@ -19,11 +19,12 @@ import java.util.List;
 /// Changes of version during the faults of [Mixed]. Whoever selects a second version wants it
 /// tested, so these scenarios have high weights.
 final class Upgrade {
-  private static final Need SECOND_VERSION =
-      Need.that(
+  private static final ScenarioRequirement SECOND_VERSION =
+      ScenarioRequirement.that(
           cluster -> cluster.plan().targetRelease().isPresent(),
           "it needs the setting 'upgrade-to' or 'downgrade-to'");
-  private static final Need RESTARTS = Need.fault(FaultKind.UPGRADE.example());
+  private static final ScenarioRequirement RESTARTS =
+      ScenarioRequirement.fault(FaultKind.UPGRADE.example());
 
   static final Scenario ROLLING =
       new Scenario(
@@ -38,7 +39,7 @@ final class Upgrade {
           "mixed-versions",
           "Some nodes change their version, and the cluster stays mixed during faults",
           new Scenario.Weight(1, 200, 200),
-          List.of(SECOND_VERSION, RESTARTS, Need.SPARE_NODE),
+          List.of(SECOND_VERSION, RESTARTS, ScenarioRequirement.SPARE_NODE),
           Upgrade::mixed);
 
   private Upgrade() {}
@@ -65,7 +66,7 @@ final class Upgrade {
 
   /// Draws a step that begins shortly after the given fraction of the run.
   private static Step change(ScenarioBuilder run, Release release, Target nodes, double fraction) {
-    return Steps.begin(FaultKind.changingTo(release).on(nodes))
+    return ScenarioSteps.begin(FaultKind.changingTo(release).on(nodes))
         .at(run.draw().nanos(run.end() * run.draw().between(fraction, fraction + 0.1)));
   }
 
@@ -75,6 +76,6 @@ final class Upgrade {
   private static Experiment duringFaults(ScenarioBuilder run, List<Step> changes) {
     List<Step> steps = new ArrayList<>(changes);
     steps.add(Step.of(new Plan.Task.Sequence(run.phases(phase -> Mixed.steps(run, phase)))));
-    return run.healed(List.of(Steps.batch(steps)), run.end());
+    return run.healed(List.of(ScenarioSteps.batch(steps)), run.end());
   }
 }

@@ -22,8 +22,8 @@ import dev.labrys.harness.engine.spec.KnownFindings;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.report.StoryText;
 import dev.labrys.harness.search.hunt.Hunt;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.harness.search.scenario.Swarm;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.history.Seed;
 import dev.labrys.synthetic.Tier;
@@ -51,17 +51,19 @@ final class CampaignTest {
 
   @TempDir private Path folder;
 
-  private static Swarm swarm(String... options) throws IOException {
+  private static ScenarioSwarm swarm(String... options) throws IOException {
     ClusterPlan cluster =
         new ClusterPlan(SystemUnderTest.DEFAULT, Deployment.SIMULATION, 5, Settings.of(options));
-    return new Swarm(cluster, OptionalInt.empty(), Samples.DRIVERS.of(cluster).capabilities());
+    return new ScenarioSwarm(
+        cluster, OptionalInt.empty(), Samples.DRIVERS.of(cluster).capabilities());
   }
 
   private RunExecutor executor(int parallel) throws IOException {
     return new RunExecutor(folder.resolve("runs"), Samples.DRIVERS, swarm().cluster(), parallel);
   }
 
-  private Tally hunt(Swarm swarm, int runs, int parallel, boolean failFast) throws IOException {
+  private Tally hunt(ScenarioSwarm swarm, int runs, int parallel, boolean failFast)
+      throws IOException {
     return new Campaign(executor(parallel))
         .perform(
             PlannedRun.drawnFrom(swarm, new Seed(1)).iterator(),
@@ -70,7 +72,7 @@ final class CampaignTest {
                 .endingWhen(tally -> failFast && tally.hasFound()));
   }
 
-  private static Experiment firstRun(Swarm swarm, Finding finding) {
+  private static Experiment firstRun(ScenarioSwarm swarm, Finding finding) {
     return PlannedRun.drawnFrom(swarm, new Seed(1))
         .filter(run -> run.id().equals(finding.firstRun()))
         .findFirst()
@@ -112,7 +114,7 @@ final class CampaignTest {
             false);
 
     assertThat(result.found()).isEmpty();
-    assertThat(CampaignOutcome.of(Goal.CORRECT, result)).isEqualTo(CampaignOutcome.PASS);
+    assertThat(CampaignOutcome.of(CampaignGoal.CORRECT, result)).isEqualTo(CampaignOutcome.PASS);
     assertThat(result.runs(RunCategory.VALID)).isGreaterThan(result.runs() * 9 / 10);
   }
 
@@ -131,7 +133,8 @@ final class CampaignTest {
 
     Tally tally = new Campaign(executor(1)).perform(runs.iterator(), Budget.until(Deadline.none()));
 
-    assertThat(CampaignOutcome.of(Goal.CORRECT, tally).status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(CampaignOutcome.of(CampaignGoal.CORRECT, tally).status())
+        .isEqualTo(Status.INCONCLUSIVE);
   }
 
   @Test
@@ -146,8 +149,9 @@ final class CampaignTest {
     Tally brief = finished.plus(campaign.cutShort(last, TimeUnit.SECONDS.toNanos(1)).tally());
     Tally stuck = finished.plus(campaign.cutShort(last, TimeUnit.HOURS.toNanos(1)).tally());
 
-    assertThat(CampaignOutcome.of(Goal.CORRECT, brief)).isEqualTo(CampaignOutcome.PASS);
-    assertThat(CampaignOutcome.of(Goal.CORRECT, stuck).status()).isEqualTo(Status.INCONCLUSIVE);
+    assertThat(CampaignOutcome.of(CampaignGoal.CORRECT, brief)).isEqualTo(CampaignOutcome.PASS);
+    assertThat(CampaignOutcome.of(CampaignGoal.CORRECT, stuck).status())
+        .isEqualTo(Status.INCONCLUSIVE);
   }
 
   static Stream<CheckResult> obstacles() {
@@ -175,7 +179,8 @@ final class CampaignTest {
             withResults(runResult, checks),
             new Triage(List.of(), (_, _) -> Optional.empty()));
 
-    assertThat(CampaignOutcome.of(Goal.CORRECT, tally).status()).isEqualTo(obstacle.status());
+    assertThat(CampaignOutcome.of(CampaignGoal.CORRECT, tally).status())
+        .isEqualTo(obstacle.status());
   }
 
   private static RunResult withResults(RunResult run, List<CheckResult> results) {
@@ -198,12 +203,13 @@ final class CampaignTest {
   @Test
   void everyRunWithoutAVerdictHasItsReasonInTheSummary() throws Exception {
     // Pauses do not depose the leader of a single node.
-    Swarm pauses =
-        new Swarm(swarm().cluster(), OptionalInt.of(1), Capabilities.none().with(Capability.PAUSE));
+    ScenarioSwarm pauses =
+        new ScenarioSwarm(
+            swarm().cluster(), OptionalInt.of(1), Capabilities.none().with(Capability.PAUSE));
 
     Tally result = hunt(pauses, 10, 1, false);
 
-    assertThat(result.undecided().stream().mapToLong(Undecided::runs).sum())
+    assertThat(result.undecided().stream().mapToLong(UndecidedRuns::runs).sum())
         .isPositive()
         .isEqualTo(result.runs() - result.runs(RunCategory.VALID));
   }
@@ -212,7 +218,7 @@ final class CampaignTest {
   @ValueSource(booleans = {false, true})
   @Tag("gate")
   void resultIsIndependentOfParallelism(boolean failFast) throws Exception {
-    Swarm swarm = swarm("mutant=no-fsync");
+    ScenarioSwarm swarm = swarm("mutant=no-fsync");
 
     Tally alone = hunt(swarm, 20, 1, failFast);
 
@@ -223,7 +229,7 @@ final class CampaignTest {
   @Test
   @Tag("night-random")
   void violationIsShrunkToAStory() throws Exception {
-    Swarm swarm = swarm("mutant=no-fsync");
+    ScenarioSwarm swarm = swarm("mutant=no-fsync");
     Finding found = hunt(swarm, 500, 1, true).found().getFirst();
     Experiment failing = firstRun(swarm, found);
     RunExecutor executor = executor(1);
@@ -251,11 +257,11 @@ final class CampaignTest {
 
   @Test
   void savedRunNamesWhichOfItsViolationsToWorkOn() throws Exception {
-    Swarm swarm = swarm("mutant=no-fsync");
+    ScenarioSwarm swarm = swarm("mutant=no-fsync");
     Finding found = hunt(swarm, 500, 1, true).found().getFirst();
     RunFolder saved = executor(1).folder(firstRun(swarm, found));
     RunResult one = RunResult.of(saved);
-    Swarm other = swarm("mutant=applies-twice");
+    ScenarioSwarm other = swarm("mutant=applies-twice");
     RunResult another =
         SimulatedRun.inMemory(firstRun(other, hunt(other, 500, 1, true).found().getFirst()));
     RunResult both =
@@ -273,7 +279,7 @@ final class CampaignTest {
   @Test
   @Tag("gate")
   void onlyTheFirstRepetitionOfAViolationIsKept() throws Exception {
-    Swarm swarm = swarm("mutant=no-fsync");
+    ScenarioSwarm swarm = swarm("mutant=no-fsync");
     Finding found = hunt(swarm, 500, 1, true).found().getFirst();
     Experiment failing = firstRun(swarm, found);
     RunExecutor executor = executor(1);

@@ -10,8 +10,8 @@ import dev.labrys.harness.engine.SimulatedRun;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.ExperimentFile;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.harness.search.scenario.Swarm;
 import dev.labrys.simulator.Trace;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ final class HashicorpRaftTest {
     ClusterPlan cluster =
         new ClusterPlan("hashicorp-raft", Deployment.SIMULATION, 3, Settings.parse(settings));
     Experiment experiment =
-        new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities())
+        new ScenarioSwarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities())
             .draw(Scenarios.named("mixed"), 1).toBuilder().workload("register").build();
     List<Trace.Line> first = new ArrayList<>();
     List<Trace.Line> second = new ArrayList<>();

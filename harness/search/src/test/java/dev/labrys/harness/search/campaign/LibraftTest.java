@@ -11,8 +11,8 @@ import dev.labrys.harness.engine.Samples;
 import dev.labrys.harness.engine.SimulatedRun;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.harness.search.scenario.Swarm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,9 +26,10 @@ final class LibraftTest {
   private static final Path HEADER = Path.of("/usr/include/raft.h");
   private static final int MAX_RUNS = 200;
 
-  private static Swarm swarm() throws IOException {
+  private static ScenarioSwarm swarm() throws IOException {
     ClusterPlan cluster = new ClusterPlan("libraft", Deployment.SIMULATION, 3, Settings.NONE);
-    return new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities());
+    return new ScenarioSwarm(
+        cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities());
   }
 
   @Test
@@ -36,7 +37,7 @@ final class LibraftTest {
     // The macro was added in 0.17.1, which also fixed the bug.
     assumeTrue(
         !Files.readString(HEADER).contains("RAFT_VERSION_NUMBER"), "this libraft has the fix");
-    Swarm swarm = swarm();
+    ScenarioSwarm swarm = swarm();
 
     for (int seed = 1; seed <= MAX_RUNS; seed++) {
       Experiment experiment = swarm.draw(Scenarios.named("mixed"), seed);

@@ -3,11 +3,11 @@ package dev.labrys.harness.search.campaign;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.Coverage;
+import dev.labrys.checker.run.coverage.CoverageEvidence;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
-import dev.labrys.checker.run.coverage.Evidence;
-import dev.labrys.harness.engine.spec.Circumstances;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.engine.spec.KnownFindings;
+import dev.labrys.harness.engine.spec.ViolationCircumstances;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 
 /// Results of runs that were never performed.
 public final class Tallies {
-  public static final List<Evidence.Subject> SUBJECTS =
+  public static final List<CoverageEvidence.Subject> SUBJECTS =
       Stream.of("read", "write", "cas")
-          .map(name -> new Evidence.Subject(Evidence.Subject.Kind.OPERATION, name))
+          .map(name -> new CoverageEvidence.Subject(CoverageEvidence.Subject.Kind.OPERATION, name))
           .toList();
 
   private Tallies() {}
@@ -31,7 +31,7 @@ public final class Tallies {
       Status status,
       boolean isSimulated,
       List<Violation> violations,
-      Evidence evidence,
+      CoverageEvidence evidence,
       String version) {
     /// Returns its result, if the violations of some kinds are accepted.
     public Tally tally(Set<Violation.Kind> accepted) {
@@ -48,13 +48,13 @@ public final class Tallies {
                 1,
                 id,
                 List.of(id.group()),
-                Circumstances.UNKNOWN,
+                ViolationCircumstances.UNKNOWN,
                 Optional.empty()));
       }
       RunCategory outcome = RunCategory.of(status, findings);
-      Optional<Undecided> undecided =
+      Optional<UndecidedRuns> undecided =
           Optional.of(
-                  new Undecided(
+                  new UndecidedRuns(
                       outcome, !isSimulated, "cause", "reason of " + id, 1, id, Optional.empty()))
               .filter(_ -> status != Status.VALID && status != Status.INVALID);
       return Tally.of(
@@ -91,7 +91,7 @@ public final class Tallies {
             status,
             false,
             List.of(violations),
-            Evidence.NONE,
+            CoverageEvidence.NONE,
             version)
         .tally(Set.of());
   }
@@ -137,17 +137,17 @@ public final class Tallies {
             .distinct()
             .mapToObj(kind -> violation("Property", Violation.Kind.values()[kind]))
             .toList();
-    Set<Evidence.Subject> observed =
+    Set<CoverageEvidence.Subject> observed =
         SUBJECTS.stream().filter(_ -> random.nextInt(4) > 0).collect(Collectors.toSet());
     return new Sample(
         new RunId(number, "group " + random.nextInt(3), random.nextInt(6) == 0),
         status,
         random.nextBoolean(),
         violations,
-        new Evidence(
+        new CoverageEvidence(
             Set.copyOf(SUBJECTS),
             observed,
-            SUBJECTS.stream().collect(Collectors.toMap(Evidence.Subject::name, _ -> 100L))),
+            SUBJECTS.stream().collect(Collectors.toMap(CoverageEvidence.Subject::name, _ -> 100L))),
         "1.0");
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
-import dev.labrys.harness.engine.ProbeLog;
+import dev.labrys.harness.engine.SimulationProbeRecorder;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.systemfile.BugFolder;
@@ -48,7 +48,7 @@ final class TriageTest {
               () -> 0)
           .events();
 
-  private final ProbeLog probes = new ProbeLog();
+  private final SimulationProbeRecorder probes = new SimulationProbeRecorder();
 
   /// The violations of a replay, by the fixes that are on.
   private final Map<Set<String>, List<Violation>> replays =

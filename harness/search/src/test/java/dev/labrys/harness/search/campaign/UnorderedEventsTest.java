@@ -2,15 +2,15 @@ package dev.labrys.harness.search.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.labrys.checker.run.raft.Invariants;
+import dev.labrys.checker.run.raft.RaftInvariantChecker;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.engine.Samples;
 import dev.labrys.harness.engine.SimulatedRun;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.harness.search.scenario.Swarm;
 import dev.labrys.history.record.node.Envelope;
 import dev.labrys.history.record.node.Observer;
 import dev.labrys.history.record.node.ViolationException;
@@ -114,8 +114,10 @@ final class UnorderedEventsTest {
   private static Stream<String> violations(int runs, String... settings) throws IOException {
     ClusterPlan cluster =
         new ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.of(settings));
-    Swarm three = new Swarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities());
-    Swarm five = new Swarm(cluster, OptionalInt.of(5), Samples.DRIVERS.of(cluster).capabilities());
+    ScenarioSwarm three =
+        new ScenarioSwarm(cluster, OptionalInt.of(3), Samples.DRIVERS.of(cluster).capabilities());
+    ScenarioSwarm five =
+        new ScenarioSwarm(cluster, OptionalInt.of(5), Samples.DRIVERS.of(cluster).capabilities());
     return LongStream.range(0, runs)
         .mapToObj(
             seed -> violation((seed % 3 == 0 ? five : three).draw(Scenarios.named("mixed"), seed)))
@@ -129,7 +131,8 @@ final class UnorderedEventsTest {
     try {
       SimulatedRun.observed(run, Samples.DRIVERS, simulation -> simulation.observe(recording));
       recording.replay(
-          new Invariants(FEATURES, IntStream.rangeClosed(1, size).boxed().toList(), size));
+          new RaftInvariantChecker(
+              FEATURES, IntStream.rangeClosed(1, size).boxed().toList(), size));
       return Optional.empty();
     } catch (ViolationException e) {
       return Optional.of("seed %d: %s".formatted(seed, e.getMessage()));

@@ -9,8 +9,8 @@ import dev.labrys.harness.engine.SimulatedRun;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.KnownFindings;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.harness.search.scenario.Swarm;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ final class WorkerTest {
 
   private static Experiment run(String system, long seed, String... settings) throws IOException {
     ClusterPlan cluster = new ClusterPlan(system, Deployment.SIMULATION, 3, Settings.of(settings));
-    return Swarm.of(cluster, OptionalInt.of(3), KnownFindings.NONE, Samples.DRIVERS)
+    return ScenarioSwarm.of(cluster, OptionalInt.of(3), KnownFindings.NONE, Samples.DRIVERS)
         .draw(Scenarios.named("isolated-leader"), seed);
   }
 

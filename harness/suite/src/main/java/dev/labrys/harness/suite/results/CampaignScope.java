@@ -7,7 +7,7 @@ import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.SourcePaths;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
-import dev.labrys.harness.search.scenario.Swarm;
+import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.history.record.node.Situation;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.simulator.api.SimulatedSystem;
@@ -61,7 +61,7 @@ public record CampaignScope(
   }
 
   /// Returns the scope of a hunt.
-  public static CampaignScope of(Swarm swarm, Drivers drivers) throws IOException {
+  public static CampaignScope of(ScenarioSwarm swarm, Drivers drivers) throws IOException {
     ClusterPlan cluster = swarm.cluster();
     List<Row> scenarios = new ArrayList<>();
     swarm.scenarios().forEach(each -> scenarios.add(new Row(each.name(), each.description(), "")));
@@ -104,7 +104,7 @@ public record CampaignScope(
     Path file = cluster.sources().get(SourcePaths.SYSTEM);
     return file == null || !Files.isRegularFile(file)
         ? Optional.empty()
-        : TemplateCode.findBeside(file)
+        : TemplateNodeDetector.findBeside(file)
             .map(name ->
                 "%s still has every line of the template's placeholder; if your system runs it, this tests the placeholder and not your Raft"
                     .formatted(name));

@@ -3,7 +3,7 @@ package dev.labrys.harness.suite.results;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.history.record.Milestone;
+import dev.labrys.history.record.ServerMilestone;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +18,7 @@ final class MilestoneNotes {
     List<String> reached = new ArrayList<>();
     List<String> uncounted = new ArrayList<>();
     List<String> notes = new ArrayList<>();
-    for (Milestone milestone : Milestone.values()) {
+    for (ServerMilestone milestone : ServerMilestone.values()) {
       Long count = coverage.milestones().get(milestone);
       if (count == null) {
         uncounted.add(milestone.noun() + "s");
@@ -39,7 +39,7 @@ final class MilestoneNotes {
     return notes;
   }
 
-  private static String advice(Milestone milestone, CampaignScope scope) {
+  private static String advice(ServerMilestone milestone, CampaignScope scope) {
     String scenario = Scenarios.reaching(milestone).name();
     if (scope.scenarios().stream().noneMatch(row -> row.name().equals(scenario))) {
       return "the scenario %s was not selected".formatted(scenario);

@@ -5,8 +5,8 @@ import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.engine.store.RunStore;
 import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.search.campaign.Finding;
+import dev.labrys.harness.search.campaign.GrayFailureSurvival;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
-import dev.labrys.harness.search.campaign.Survival;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ public record Nights(List<Stored> all) {
     return FileTrees.names(parent).stream()
         .map(parent::resolve)
         .filter(path -> Files.exists(path.resolve(Results.FILE)))
-        .map(path -> new ResultsFolder(path, Origin.Kind.SUITE))
+        .map(path -> new ResultsFolder(path, CampaignOrigin.Kind.SUITE))
         .toList();
   }
 
@@ -137,7 +137,10 @@ public record Nights(List<Stored> all) {
   /// Returns whether a gray failure stopped the cluster; empty unless all its runs agree.
   private static Optional<Boolean> wasDown(Part part) {
     List<Boolean> outcomes =
-        part.tally().statistics().survivals().stream().map(Survival::wasDown).distinct().toList();
+        part.tally().statistics().survivals().stream()
+            .map(GrayFailureSurvival::wasDown)
+            .distinct()
+            .toList();
     return outcomes.size() == 1 ? Optional.of(outcomes.getFirst()) : Optional.empty();
   }
 

@@ -1,9 +1,9 @@
 package dev.labrys.harness.suite.results;
 
 import dev.labrys.checker.result.CheckResult;
+import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
-import dev.labrys.harness.search.campaign.Goal;
-import dev.labrys.harness.search.campaign.Survival;
+import dev.labrys.harness.search.campaign.GrayFailureSurvival;
 import dev.labrys.harness.search.campaign.Tally;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 public record Part(
     int position,
     Label label,
-    Goal goal,
+    CampaignGoal goal,
     CampaignScope scope,
     Tally tally,
     Optional<String> sample) {
-  public Part(int position, Label label, Goal goal, CampaignScope scope, Tally tally) {
+  public Part(int position, Label label, CampaignGoal goal, CampaignScope scope, Tally tally) {
     this(position, label, goal, scope, tally, Optional.empty());
   }
 
@@ -65,7 +65,7 @@ public record Part(
   }
 
   /// Returns the longest outage of the gray failure that this part has measured, if it has.
-  Optional<Survival> survival() {
+  Optional<GrayFailureSurvival> survival() {
     return tally.statistics().survivals().reversed().stream().findFirst();
   }
 }

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.labrys.checker.Status;
 import dev.labrys.harness.engine.spec.JsonFiles;
 import dev.labrys.harness.engine.spec.KnownFinding;
+import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Deadline;
 import dev.labrys.harness.search.campaign.Finding;
-import dev.labrys.harness.search.campaign.Goal;
 import dev.labrys.harness.search.campaign.Shard;
 import dev.labrys.harness.search.campaign.Statistics;
 import dev.labrys.harness.search.campaign.Tally;
@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
 /// @param problems the shards that are missing or incomplete
 public record Results(
     int labrysSummary,
-    Origin origin,
+    CampaignOrigin origin,
     Optional<Night> night,
     Optional<Shard> shard,
     boolean isFinished,
@@ -40,7 +40,7 @@ public record Results(
   private static final int VERSION = 8;
 
   public Results {
-    if (parts.isEmpty() || night.isPresent() != (origin.kind() == Origin.Kind.SUITE)) {
+    if (parts.isEmpty() || night.isPresent() != (origin.kind() == CampaignOrigin.Kind.SUITE)) {
       throw new IllegalArgumentException("results need a part, and those of a suite need a night");
     }
     // Otherwise a merge could add one shard's findings to a part in which they don't count.
@@ -48,7 +48,7 @@ public record Results(
       boolean belongs =
           night.isPresent()
               ? shard.orElse(Shard.WHOLE).contains(part.position())
-              : part.position() == 1 && part.goal().equals(Goal.CORRECT);
+              : part.position() == 1 && part.goal().equals(CampaignGoal.CORRECT);
       if (!belongs) {
         throw new IllegalArgumentException("unexpected part: " + part.label());
       }
@@ -57,8 +57,13 @@ public record Results(
 
   /// Returns the results of a hunt or a test.
   public static Results of(
-      Origin origin, Optional<Shard> shard, CampaignScope scope, Tally tally, Deadline deadline) {
-    Part part = new Part(1, new Part.Label(origin.name(), "", "", ""), Goal.CORRECT, scope, tally);
+      CampaignOrigin origin,
+      Optional<Shard> shard,
+      CampaignScope scope,
+      Tally tally,
+      Deadline deadline) {
+    Part part =
+        new Part(1, new Part.Label(origin.name(), "", "", ""), CampaignGoal.CORRECT, scope, tally);
     return new Results(
         VERSION,
         origin,
@@ -71,7 +76,11 @@ public record Results(
 
   /// Returns the results of a suite.
   public static Results of(
-      Origin origin, Night night, Optional<Shard> shard, boolean isFinished, List<Part> parts) {
+      CampaignOrigin origin,
+      Night night,
+      Optional<Shard> shard,
+      boolean isFinished,
+      List<Part> parts) {
     return new Results(VERSION, origin, Optional.of(night), shard, isFinished, List.of(), parts);
   }
 

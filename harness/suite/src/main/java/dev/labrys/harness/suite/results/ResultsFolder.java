@@ -21,15 +21,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The directory with the [Results] of a hunt, a suite or a test, and the reports on them.
-public record ResultsFolder(Path path, Origin.Kind kind) {
+public record ResultsFolder(Path path, CampaignOrigin.Kind kind) {
   public ResultsFolder {
     path = path.toAbsolutePath().normalize();
   }
 
   /// Creates a new directory below `out`.
-  public static ResultsFolder create(Path out, Origin origin) throws IOException {
+  public static ResultsFolder create(Path out, CampaignOrigin origin) throws IOException {
     RunFolder folder =
-        origin.kind() == Origin.Kind.SUITE
+        origin.kind() == CampaignOrigin.Kind.SUITE
             ? RunFolder.create(out.resolve(origin.name()), "night", Instant.now())
             : RunFolder.create(out, "summary", Instant.now());
     return new ResultsFolder(folder.path(), origin.kind());
@@ -37,7 +37,7 @@ public record ResultsFolder(Path path, Origin.Kind kind) {
 
   /// Returns the directory of the saved runs. Those of a night are kept apart from other nights.
   public Path runs() {
-    return kind == Origin.Kind.SUITE ? path.resolve("runs") : path.resolveSibling("");
+    return kind == CampaignOrigin.Kind.SUITE ? path.resolve("runs") : path.resolveSibling("");
   }
 
   /// Returns a saved run, unless it has been deleted. The name is untrusted.
@@ -51,7 +51,7 @@ public record ResultsFolder(Path path, Origin.Kind kind) {
 
   /// Returns the directory that has the index of all tests.
   public Path out() {
-    return kind == Origin.Kind.SUITE ? path.resolveSibling("").resolveSibling("") : runs();
+    return kind == CampaignOrigin.Kind.SUITE ? path.resolveSibling("").resolveSibling("") : runs();
   }
 
   public Path page() {
@@ -69,7 +69,7 @@ public record ResultsFolder(Path path, Origin.Kind kind) {
     Summary summary = new Summarizer(results, earlier, this, UnaryOperator.identity()).summary();
     AtomicFile.write(
         page(),
-        new SummaryPage(summary, path, out().resolve(TestIndex.PAGE), attachments, isRunning)
+        new SummaryPage(summary, path, out().resolve(IndexRowUpdater.PAGE), attachments, isRunning)
             ::write);
     SummaryText text = new SummaryText(summary);
     write("summary.md", text.markdown());

@@ -1,6 +1,6 @@
 package dev.labrys.harness.suite.results;
 
-import dev.labrys.harness.report.Listing;
+import dev.labrys.harness.report.IndexListing;
 import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
@@ -19,10 +19,10 @@ import java.util.function.UnaryOperator;
 public final class ResultsPublisher implements ProgressMonitor {
   private final ResultsFolder folder;
   private final ProgressMonitor next;
-  private final Origin origin;
-  private volatile Optional<TestIndex> index = Optional.empty();
+  private final CampaignOrigin origin;
+  private volatile Optional<IndexRowUpdater> index = Optional.empty();
 
-  public ResultsPublisher(ResultsFolder folder, Origin origin, ProgressMonitor next) {
+  public ResultsPublisher(ResultsFolder folder, CampaignOrigin origin, ProgressMonitor next) {
     this.folder = folder;
     this.origin = origin;
     this.next = next;
@@ -30,13 +30,13 @@ public final class ResultsPublisher implements ProgressMonitor {
 
   /// Lists the test in the index, until the result is closed.
   public Closeable list() {
-    Listing.Kind kind =
+    IndexListing.Kind kind =
         switch (origin.kind()) {
-          case HUNT -> Listing.Kind.HUNT;
-          case SUITE -> Listing.Kind.NIGHT;
-          case TEST -> Listing.Kind.TEST;
+          case HUNT -> IndexListing.Kind.HUNT;
+          case SUITE -> IndexListing.Kind.NIGHT;
+          case TEST -> IndexListing.Kind.TEST;
         };
-    TestIndex row = new TestIndex(folder.out(), folder.path(), kind, origin.title());
+    IndexRowUpdater row = new IndexRowUpdater(folder.out(), folder.path(), kind, origin.title());
     index = Optional.of(row);
     return row::close;
   }

@@ -3,7 +3,7 @@ package dev.labrys.harness.suite.results;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
-import dev.labrys.checker.run.excuse.Continuation;
+import dev.labrys.checker.run.excuse.ContinuationPastViolation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.host.ShellWords;
@@ -14,13 +14,13 @@ import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.Summary;
+import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Finding;
-import dev.labrys.harness.search.campaign.Goal;
 import dev.labrys.harness.search.campaign.RunCategory;
 import dev.labrys.harness.search.campaign.Statistics;
 import dev.labrys.harness.search.campaign.Tally;
-import dev.labrys.harness.search.campaign.Undecided;
+import dev.labrys.harness.search.campaign.UndecidedRuns;
 import dev.labrys.harness.systemfile.Systems;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.node.Situation;
@@ -132,7 +132,7 @@ public record Summarizer(
                   "not shown to work: %s in a valid run; too few attempts failed to rule out chance"
                       .formatted(subject)));
     }
-    if (verdict.passes() && results.origin().kind() != Origin.Kind.TEST) {
+    if (verdict.passes() && results.origin().kind() != CampaignOrigin.Kind.TEST) {
       results.tests().stream()
           .mapToLong(part -> part.tally().runs(RunCategory.VALID))
           .min()
@@ -152,7 +152,8 @@ public record Summarizer(
     }
     if (results.night().isPresent()) {
       notes.addAll(unexpected());
-      if (results.parts().stream().noneMatch(part -> part.goal().kind() == Goal.Kind.CANARY)) {
+      if (results.parts().stream()
+          .noneMatch(part -> part.goal().kind() == CampaignGoal.Kind.CANARY)) {
         notes.add(
             "no canary (an unsafe configuration under 'verify', which must be detected) was run");
       }
@@ -184,7 +185,7 @@ public record Summarizer(
   /// Explains the common reasons for inconclusive runs in a pass, and names the saved examples.
   private List<String> undecided(Tally total, CampaignOutcome verdict) {
     List<String> notes = new ArrayList<>();
-    for (Undecided runs : total.undecided()) {
+    for (UndecidedRuns runs : total.undecided()) {
       if (verdict.passes() && runs.runs() * COMMON_CAUSE_DIVISOR >= total.runs()) {
         notes.add(runs.describe());
       }
@@ -244,7 +245,8 @@ public record Summarizer(
   /// Lists the other violations of the systems that are expected to have one.
   private List<String> unexpected() {
     return results.parts().stream()
-        .filter(part -> part.goal().kind() == Goal.Kind.VIOLATION && part.verdict().passes())
+        .filter(
+            part -> part.goal().kind() == CampaignGoal.Kind.VIOLATION && part.verdict().passes())
         .flatMap(part ->
             part.tally().findings().stream()
                 .filter(finding -> !part.goal().isExpected(finding.violation()))
@@ -363,7 +365,7 @@ public record Summarizer(
     if (scope.deployment().has(Guarantee.EXACT_RECORD)
         && !finding.isNew()
         && labels.cause().isEmpty()) {
-      Continuation.after(finding.violation().property())
+      ContinuationPastViolation.after(finding.violation().property())
           .ifPresent(next ->
               details.add("Its runs continued without checking %s.".formatted(next.suspended())));
     }
@@ -388,16 +390,18 @@ public record Summarizer(
   private List<Summary.Suggestion> steps(
       Finding finding, CampaignScope scope, List<Path> directories) {
     List<Summary.Suggestion> steps = new ArrayList<>();
-    Origin.Kind kind = results.origin().kind();
+    CampaignOrigin.Kind kind = results.origin().kind();
     if (!directories.isEmpty()) {
       List<String> options = finding.saved().orElseThrow().options();
       // A test runner starts Labrys in another directory than that of its user.
       Path run =
-          kind == Origin.Kind.TEST ? directories.getLast() : display.apply(directories.getLast());
+          kind == CampaignOrigin.Kind.TEST
+              ? directories.getLast()
+              : display.apply(directories.getLast());
       String replay = ReplayCommands.command("replay", run, options);
       boolean isRepeatable = scope.deployment().has(Guarantee.REPEATABLE);
       steps.add(new Summary.Suggestion("replay", replay));
-      if (kind != Origin.Kind.TEST && finding.labels().cause().isEmpty()) {
+      if (kind != CampaignOrigin.Kind.TEST && finding.labels().cause().isEmpty()) {
         if (isRepeatable
             && finding.saved().orElseThrow().story().steps().stream()
                 .anyMatch(step -> step.kind() == Story.Kind.VIOLATION && step.input() > 0)
@@ -409,11 +413,11 @@ public record Summarizer(
         }
         steps.add(new Summary.Suggestion("shrink", ReplayCommands.command("shrink", run, options)));
       }
-      if (kind != Origin.Kind.TEST && isRepeatable) {
+      if (kind != CampaignOrigin.Kind.TEST && isRepeatable) {
         steps.add(new Summary.Suggestion("keep", ReplayCommands.command("keep", run, options)));
       }
     }
-    if (finding.isNew() && kind == Origin.Kind.HUNT) {
+    if (finding.isNew() && kind == CampaignOrigin.Kind.HUNT) {
       if (finding.labels().cause().isPresent()) {
         steps.add(new Summary.Suggestion("read about", finding.labels().reports().getFirst()));
       }
@@ -423,7 +427,7 @@ public record Summarizer(
       steps.add(
           new Summary.Suggestion("ignore", "--ignore " + ShellWords.quote(entryFor(finding))));
     }
-    if (finding.isNew() && kind == Origin.Kind.SUITE) {
+    if (finding.isNew() && kind == CampaignOrigin.Kind.SUITE) {
       String file =
           ShellWords.quote(display.apply(Path.of(results.night().orElseThrow().file())).toString());
       steps.add(

@@ -7,9 +7,9 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.result.Violation.Kind;
 import dev.labrys.checker.run.Symptom;
 import dev.labrys.cluster.Deployment;
+import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Deadline;
-import dev.labrys.harness.search.campaign.Goal;
 import dev.labrys.harness.search.campaign.Shard;
 import dev.labrys.harness.search.campaign.Tallies;
 import dev.labrys.harness.search.campaign.Tallies.Sample;
@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class CampaignOutcomeTest {
   private static final int CASES = 1_000;
   private static final Set<Kind> ALL = EnumSet.allOf(Kind.class);
-  private static final Goal CANARY = new Goal(Goal.Kind.CANARY, List.of(new Symptom("stale-read")));
+  private static final CampaignGoal CANARY =
+      new CampaignGoal(CampaignGoal.Kind.CANARY, List.of(new Symptom("stale-read")));
 
   private final RandomGenerator random = new Seed(1).stream("results");
 
@@ -46,7 +47,7 @@ final class CampaignOutcomeTest {
     }
 
     Status status() {
-      return CampaignOutcome.of(Goal.CORRECT, tally()).status();
+      return CampaignOutcome.of(CampaignGoal.CORRECT, tally()).status();
     }
 
     boolean shows(Predicate<Kind> kind) {
@@ -118,7 +119,8 @@ final class CampaignOutcomeTest {
     for (Case each : cases()) {
       Sample further = Tallies.draw(random, 100);
       if (each.status() != Status.VALID
-          && CampaignOutcome.of(Goal.CORRECT, each.tally().plus(further.tally(ALL))).passes()) {
+          && CampaignOutcome.of(CampaignGoal.CORRECT, each.tally().plus(further.tally(ALL)))
+              .passes()) {
         assertThat(further).matches(run -> run.status() == Status.VALID && !run.id().isProbe());
       }
     }
@@ -129,7 +131,7 @@ final class CampaignOutcomeTest {
     for (Case each : cases()) {
       Tally broken = each.tally().withProblem("the adapter failed");
 
-      assertThat(CampaignOutcome.of(Goal.CORRECT, broken).status())
+      assertThat(CampaignOutcome.of(CampaignGoal.CORRECT, broken).status())
           .isEqualTo(each.status().worse(Status.INCONCLUSIVE));
       assertThat(CampaignOutcome.of(CANARY, broken).passes()).isFalse();
     }
@@ -138,7 +140,7 @@ final class CampaignOutcomeTest {
   @Test
   void missingVerdictHasAReason() {
     assertThat(cases())
-        .map(each -> CampaignOutcome.of(Goal.CORRECT, each.tally()))
+        .map(each -> CampaignOutcome.of(CampaignGoal.CORRECT, each.tally()))
         .allMatch(verdict -> verdict.isDecided() || !verdict.reasons().isEmpty());
   }
 
@@ -161,14 +163,16 @@ final class CampaignOutcomeTest {
   void deadSystemIsNotAnExpectedViolation(Kind kind, boolean passes) {
     Tally tally = Tallies.of(Status.INVALID, "", Tallies.violation("Property", kind));
 
-    assertThat(CampaignOutcome.of(new Goal(Goal.Kind.VIOLATION, List.of()), tally).passes())
+    assertThat(
+            CampaignOutcome.of(new CampaignGoal(CampaignGoal.Kind.VIOLATION, List.of()), tally)
+                .passes())
         .isEqualTo(passes);
   }
 
   @Test
   void expectedViolationIsNotCalledMissingWithoutRuns() {
     CampaignOutcome verdict =
-        CampaignOutcome.of(new Goal(Goal.Kind.VIOLATION, List.of()), Tally.EMPTY);
+        CampaignOutcome.of(new CampaignGoal(CampaignGoal.Kind.VIOLATION, List.of()), Tally.EMPTY);
 
     assertThat(verdict.status()).isEqualTo(Status.INCONCLUSIVE);
     assertThat(verdict.reasons()).singleElement().asString().startsWith("no run has finished");
@@ -203,7 +207,8 @@ final class CampaignOutcomeTest {
   private SortedMap<Path, Results> shards(Case whole, Deadline deadline) {
     Map<Integer, List<Sample>> runs =
         whole.runs().stream().collect(Collectors.groupingBy(_ -> random.nextInt(1, 4)));
-    Origin origin = Origin.of(Origin.Kind.HUNT, "raft", "", List.of(), List.of());
+    CampaignOrigin origin =
+        CampaignOrigin.of(CampaignOrigin.Kind.HUNT, "raft", "", List.of(), List.of());
     CampaignScope scope =
         new CampaignScope(
             Deployment.SIMULATION, List.of(), List.of(), List.of(), List.of(), Optional.empty());

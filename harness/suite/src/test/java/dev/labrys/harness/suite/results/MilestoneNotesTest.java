@@ -1,13 +1,13 @@
 package dev.labrys.harness.suite.results;
 
-import static dev.labrys.history.record.Milestone.COMPACTION;
-import static dev.labrys.history.record.Milestone.MEMBERSHIP_CHANGE;
-import static dev.labrys.history.record.Milestone.SNAPSHOT_TRANSFER;
+import static dev.labrys.history.record.ServerMilestone.COMPACTION;
+import static dev.labrys.history.record.ServerMilestone.MEMBERSHIP_CHANGE;
+import static dev.labrys.history.record.ServerMilestone.SNAPSHOT_TRANSFER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.history.record.Milestone;
+import dev.labrys.history.record.ServerMilestone;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +25,7 @@ final class MilestoneNotesTest {
           List.of(),
           Optional.empty());
 
-  private static Coverage coverage(Map<Milestone, Long> milestones) {
+  private static Coverage coverage(Map<ServerMilestone, Long> milestones) {
     return new Coverage(0, 0, 0, Map.of(), 0, Map.of(), milestones);
   }
 

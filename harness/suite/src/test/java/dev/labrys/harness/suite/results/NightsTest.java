@@ -18,7 +18,8 @@ final class NightsTest {
 
   @Test
   void prunesUnstartedRunEvenBelowSizeLimit() throws IOException {
-    ResultsFolder night = new ResultsFolder(out.resolve("nightly/first"), Origin.Kind.SUITE);
+    ResultsFolder night =
+        new ResultsFolder(out.resolve("nightly/first"), CampaignOrigin.Kind.SUITE);
     Path unstarted = RunFolder.create(night.runs(), "killed", Instant.EPOCH).path();
     Files.setLastModifiedTime(unstarted, FileTime.from(Instant.EPOCH));
     Path results = Files.createFile(night.path().resolve(Results.FILE));

@@ -7,14 +7,14 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.coverage.Coverage;
+import dev.labrys.checker.run.coverage.CoverageEvidence;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
-import dev.labrys.checker.run.coverage.Evidence;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.harness.report.Layout;
 import dev.labrys.harness.report.Summary;
 import dev.labrys.harness.report.Summary.Novelty;
 import dev.labrys.harness.report.SummaryText;
-import dev.labrys.harness.search.campaign.Goal;
+import dev.labrys.harness.report.TerminalLayout;
+import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.Performance;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.Shard;
@@ -40,8 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Tests the reports on generated nights.
 final class SummaryTest {
   private static final Instant FIRST = Instant.parse("2026-12-20T02:00:00Z");
-  private static final Origin ORIGIN =
-      Origin.of(Origin.Kind.SUITE, "sample", "", List.of(), List.of());
+  private static final CampaignOrigin ORIGIN =
+      CampaignOrigin.of(CampaignOrigin.Kind.SUITE, "sample", "", List.of(), List.of());
 
   @TempDir private Path out;
 
@@ -50,7 +50,7 @@ final class SummaryTest {
         new Part(
             shard.map(Shard::number).orElse(1),
             new Part.Label("raft", "3 nodes", "register", "kill"),
-            Goal.CORRECT,
+            CampaignGoal.CORRECT,
             new CampaignScope(
                 Deployment.PROCESSES, List.of(), List.of(), List.of(), List.of(), Optional.empty()),
             tally);
@@ -153,7 +153,7 @@ final class SummaryTest {
 
     List<String> screen =
         new SummaryText(summarize(tally))
-            .terminal("index.html", new Layout.Style(100, false, false))
+            .terminal("index.html", new TerminalLayout.Style(100, false, false))
             .toString()
             .lines()
             .dropWhile(line -> !line.startsWith("INVALID"))
@@ -210,7 +210,7 @@ final class SummaryTest {
     Tally partly =
         new Tally(
             List.of(),
-            Evidence.NONE,
+            CoverageEvidence.NONE,
             List.of(),
             List.of(),
             List.of(),
@@ -239,7 +239,7 @@ final class SummaryTest {
         .plus(
             new Tally(
                 List.of(),
-                Evidence.NONE,
+                CoverageEvidence.NONE,
                 List.of(),
                 List.of(),
                 List.of(),

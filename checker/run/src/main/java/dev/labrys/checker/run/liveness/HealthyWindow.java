@@ -1,0 +1,34 @@
+package dev.labrys.checker.run.liveness;
+
+import java.util.SortedSet;
+
+/// A period in which no fault begins or ends, a majority is healthy and connected, and the other
+/// nodes can't disturb it.
+///
+/// @param core the healthy members that have a healthy link to every possible leader; may be empty
+/// @param leaders the nodes that can gather a majority
+/// @param isWhole whether all nodes are healthy and connected, members or not
+/// @param hasClients whether clients can reach the healthy nodes
+public record HealthyWindow(
+    long fromNanos,
+    long toNanos,
+    SortedSet<String> core,
+    SortedSet<String> leaders,
+    boolean isWhole,
+    boolean hasClients) {
+  public long nanos() {
+    return toNanos - fromNanos;
+  }
+
+  /// Returns a clause such as `while n1 and n2 were healthy and connected`.
+  String describe() {
+    return "while %s healthy and connected%s"
+        .formatted(
+            isWhole
+                ? "all nodes were"
+                : !core.equals(leaders)
+                    ? "a majority was"
+                    : String.join(", ", core).replaceFirst(", (?=[^,]*$)", " and ") + " were",
+            hasClients ? "" : ", and no client could reach them");
+  }
+}
