@@ -49,16 +49,6 @@ public class Seats implements Workload, KeyedScript {
     return review -> review.byKey().forEach(seat -> check(seat, review));
   }
 
-  public Optional<Check> checkAt(Level level) {
-    return Optional.of(level.permitsStaleReads() ? Seats::checkFinalOwners : check());
-  }
-
-  static void checkFinalOwners(Review review) {
-    for (List<Operation> seat : review.byKey()) {
-      check(seat.stream().filter(each -> each.function().equals("booking") || review.isFinal(each)).toList(), review);
-    }
-  }
-
   static void check(List<Operation> seat, Review review) {
     for (Operation booking : seat) {
       if (booking.isOk() && booking.function().equals("booking") && booking.output().asBoolean()) {
@@ -71,6 +61,16 @@ public class Seats implements Workload, KeyedScript {
           }
         }
       }
+    }
+  }
+
+  public Optional<Check> checkAt(Level level) {
+    return Optional.of(level.permitsStaleReads() ? Seats::checkFinalOwners : check());
+  }
+
+  static void checkFinalOwners(Review review) {
+    for (List<Operation> seat : review.byKey()) {
+      check(seat.stream().filter(each -> each.function().equals("booking") || review.isFinal(each)).toList(), review);
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.labrys.history.record;
 
 import dev.labrys.history.record.NodePeriod.Condition;
+import dev.labrys.sdk.node.Feature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -142,6 +143,14 @@ public final class RunEvents {
   /// Returns whether the run finished, as opposed to its process being killed.
   public synchronized boolean isComplete() {
     return entriesByType.containsKey(Entry.Finished.class);
+  }
+
+  /// Returns whether the nodes are those of a library, which the simulator starts and connects
+  /// itself.
+  public boolean hasLibraryNodes() {
+    return setup.has(Guarantee.EXACT_RECORD)
+        && entries(Entry.FeaturesDeclared.class).stream()
+            .noneMatch(declared -> declared.features().contains(Feature.PROCESS));
   }
 
   /// Returns how the adapter of a simulated system failed, if it did.

@@ -32,7 +32,7 @@ final class MaelstromRunTest {
         "--nodes",
         "3",
         "--time",
-        "6s",
+        "11s",
         "--rate",
         "100");
   }

@@ -217,7 +217,7 @@ final class SimulatedBinariesTest {
 
     assertThat(
             simulate(
-                    "run etcd --nodes 3 --time 7s --rate 50 --workload register --faults ./plan"
+                    "run etcd --nodes 3 --rate 50 --workload register --faults ./plan"
                         + " --set reads=local")
                 .out())
         .contains("\nINVALID  ");

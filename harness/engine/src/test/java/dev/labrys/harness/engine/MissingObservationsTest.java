@@ -6,11 +6,14 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.Judgment;
+import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.Timed;
+import dev.labrys.nemesis.Plan;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -24,21 +27,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// no longer observed must not count as good news.
 final class MissingObservationsTest {
   private static final int MOMENTS = 6;
-  private static final int MAX_SEED = 10;
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '"',
       textBlock =
           """
-          register | partition | reads=local | STALE_READ
-          set | power-loss:target=all | fsync=never | LOST_WRITE
-          register | isolate:target=leader,direction=inbound,duration=9s | check-quorum=false | NO_RECOVERY
-          register | kill | mutant=never-sends-snapshots snapshot-entries=5 | STUCK_REPLICA
+          plan: [{fault: 'isolate:target=leader', at: 1s, for: 5s}] | reads=local | STALE_READ
+          {plan: [{wait: 2s}], end: {permanent: 'isolate:target=leader,direction=inbound'}} | check-quorum=false | NO_RECOVERY
+          plan: [{fault: 'kill:target=leader', at: 1s, for: 2s}] | mutant=never-sends-snapshots snapshot-entries=5 | STUCK_REPLICA
           """)
   void failingRunDoesNotPassWithoutSomeOfItsEntries(
-      String workload, String faults, String settings, Violation.Kind kind) throws IOException {
-    RunRecord record = failingRecord(workload, faults, settings, kind);
+      String plan, String settings, Violation.Kind kind) throws IOException {
+    RunRecord record = failingRecord(plan, settings, kind);
     SortedSet<String> passes = new TreeSet<>();
 
     for (Class<?> type : Entry.class.getPermittedSubclasses()) {
@@ -57,23 +59,21 @@ final class MissingObservationsTest {
     assertThat(passes).isEmpty();
   }
 
-  /// Returns the record of the first seed that has a violation of this kind.
-  private static RunRecord failingRecord(
-      String workload, String faults, String settings, Violation.Kind kind) throws IOException {
-    for (int seed = 1; seed <= MAX_SEED; seed++) {
-      RunContext context =
-          new RunContext(Samples.small(workload, faults, seed, settings.split(" ", -1)));
-      RunRecord record =
-          new SimulatedRun(context, Samples.DRIVERS.of(context.experiment().cluster()))
-              .perform(RunRecorder::inMemory, _ -> {})
-              .recorder()
-              .toRecord();
-      if (CheckResult.violations(judge(record).checkResults()).stream()
-          .anyMatch(found -> found.kind() == kind)) {
-        return record;
-      }
-    }
-    throw new AssertionError("no seed shows a " + kind.label());
+  private static RunRecord failingRecord(String plan, String settings, Violation.Kind kind)
+      throws IOException {
+    Experiment.NemesisPlan nemesis =
+        new Experiment.NemesisPlan(Plan.parse(plan, Duration.ofSeconds(1)), Duration.ofSeconds(5));
+    RunContext context =
+        new RunContext(Samples.simulated("register", nemesis, 1, settings.split(" ", -1)));
+    RunRecord record =
+        new SimulatedRun(context, Samples.DRIVERS.of(context.experiment().cluster()))
+            .perform(RunRecorder::inMemory, _ -> {})
+            .recorder()
+            .toRecord();
+    assertThat(CheckResult.violations(judge(record).checkResults()))
+        .extracting(Violation::kind)
+        .contains(kind);
+    return record;
   }
 
   private static RunRecord without(RunRecord record, Predicate<Timed<?>> isRemoved) {

@@ -37,7 +37,7 @@ final class BuildTest {
         .contains("area: " + areas);
   }
 
-  /// A bare name is looked up on the PATH, whose Java may be too old.
+  /// A bare name is looked up on the PATH, whose Java may be too old. Scripts are given the JDK.
   @Test
   void buildStartsOnlyProgramsOfItsOwnJdk() {
     assertThat(
@@ -45,7 +45,7 @@ final class BuildTest {
                 .flatMap(pom -> Checkout.text(pom).orElseThrow().lines())
                 .filter(line -> line.contains("<executable>") && !line.contains(">mdbook<")))
         .isNotEmpty()
-        .allMatch(line -> line.contains("<executable>${java.home}/bin/"));
+        .allMatch(line -> line.matches(".*<executable>\\$\\{(java.home}/bin|project.basedir})/.*"));
   }
 
   @Test

@@ -35,11 +35,10 @@ public final class AuditCheck {
     this.replicas = new ReplicaAuditCheck(record);
   }
 
-  /// Checks the audit of a run. Returns no results if the run ended before its audit, which other
-  /// checks report.
+  /// Checks the audit of a run.
   public static List<CheckResult> check(RunRecord record) {
     return record.events().start(Entry.Phase.FINAL_READS).isEmpty()
-        ? List.of()
+        ? List.of(result(Status.VACUOUS, "the run ended before its audit"))
         : new AuditCheck(record).check();
   }
 

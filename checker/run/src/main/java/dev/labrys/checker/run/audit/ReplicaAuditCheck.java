@@ -11,14 +11,12 @@ import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.history.record.AuditStep;
 import dev.labrys.history.record.Entry;
-import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.ReplicaHash;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Timed;
-import dev.labrys.sdk.node.Feature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -143,7 +141,7 @@ public final class ReplicaAuditCheck {
       checkLocalReads(node).or(() -> checkProgress(node)).ifPresent(results::add);
     }
     checkHashes().ifPresent(results::add);
-    if (results.isEmpty() && hasAdapter()) {
+    if (results.isEmpty() && events.hasLibraryNodes()) {
       record.setup().nodes().stream()
           .flatMap(node -> checkTransfer(node).stream())
           .findFirst()
@@ -171,12 +169,6 @@ public final class ReplicaAuditCheck {
                         .formatted(node, Timed.seconds(step.nanos() - step.entry().fromNanos()))),
                 excuses.forViolation(node, step.nanos()),
                 List.of()));
-  }
-
-  private boolean hasAdapter() {
-    return record.setup().has(Guarantee.EXACT_RECORD)
-        && events.entries(Entry.FeaturesDeclared.class).stream()
-            .noneMatch(declared -> declared.features().contains(Feature.PROCESS));
   }
 
   /// Returns whether all nodes are intact, and had by `nanos` applied what any had before the

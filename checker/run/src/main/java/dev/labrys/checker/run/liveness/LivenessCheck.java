@@ -111,7 +111,10 @@ public final class LivenessCheck {
   }
 
   private List<CheckResult> check() {
-    if (!requests.isEmpty() && requests.stream().noneMatch(Request::isOk)) {
+    if (!events.hasLibraryNodes()
+        && events.start(Entry.Phase.QUIET).isPresent()
+        && !requests.isEmpty()
+        && requests.stream().noneMatch(Request::isOk)) {
       return List.of(neverServed());
     }
     List<HealthyWindow> windows = health.judgedWindows();
@@ -156,7 +159,7 @@ public final class LivenessCheck {
         : List.copyOf(violations.values());
   }
 
-  /// Without a single success, the record can't tell a bug from a cluster that was set up wrongly.
+  /// Without a single success, the record can't tell a bug from servers that were set up wrongly.
   private CheckResult neverServed() {
     Map<String, Long> errors =
         requests.stream()

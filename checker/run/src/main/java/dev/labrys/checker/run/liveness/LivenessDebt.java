@@ -75,7 +75,9 @@ final class LivenessDebt {
       provenNanos += Math.min(limitNanos, stalls.calmNanos(latestNanos, failure.fromNanos()));
       latestNanos = Math.max(latestNanos, failure.fromNanos());
       long waitedNanos = Math.min(limitNanos, stalls.calmNanos(latestNanos, failure.toNanos()));
-      if (++count >= MIN_FAILURES && provenNanos + waitedNanos >= boundNanos) {
+      // An attempt that waited while the host stalled has had less time than its timeout.
+      count += stalls.wasOverloaded(failure.fromNanos(), failure.toNanos()) ? 0 : 1;
+      if (count >= MIN_FAILURES && provenNanos + waitedNanos >= boundNanos) {
         return Optional.of(failure);
       }
     }

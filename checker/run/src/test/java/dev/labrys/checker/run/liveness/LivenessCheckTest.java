@@ -581,6 +581,17 @@ final class LivenessCheckTest {
         .isEqualTo("the cluster never served a request; 90 of 90 ended with: no such table");
   }
 
+  @Test
+  void attemptsThatWaitedDuringStallsProveNothing() {
+    for (int second = 1; second < 15; second++) {
+      run.at(second).beginWrite(second);
+      run.stall(second + 0.2, 0.4);
+      run.at(second + 0.9).clients().unknown(second);
+    }
+
+    assertThat(result().status()).isEqualTo(Status.INCONCLUSIVE);
+  }
+
   private void useDescriptors(long process, long count) {
     run.record(
         new Entry.ResourcesUsed("n1", process, new TreeMap<>(Map.of(Resource.DESCRIPTORS, count))));

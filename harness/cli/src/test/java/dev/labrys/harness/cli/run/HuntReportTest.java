@@ -71,7 +71,7 @@ final class HuntReportTest {
 
     assertThat(result.out())
         .as(result.err())
-        .containsPattern("library coverage: [2-8]\\d\\.\\d% of");
+        .containsPattern("Library coverage: [2-8]\\d\\.\\d% of");
     assertThat(links(page(result)).get(1)).content().contains(included).doesNotContain(excluded);
   }
 

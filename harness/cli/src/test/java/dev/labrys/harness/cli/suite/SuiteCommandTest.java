@@ -103,7 +103,7 @@ final class SuiteCommandTest {
     CommandLineResult result = run(SUITE.replaceAll(".*(canaries|mutant).*\n", ""), "");
 
     assertThat(result.exitCode()).as("%s", result).isZero();
-    assertThat(result.out()).contains("VALID  no findings", "1 of 1 canaries were found");
+    assertThat(result.out()).contains("VALID  no findings", "1 of 1 expected violation found");
     assertEveryCellLinksToARun(3);
   }
 

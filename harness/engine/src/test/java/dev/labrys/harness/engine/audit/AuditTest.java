@@ -256,7 +256,7 @@ final class AuditTest {
   @ParameterizedTest
   @CsvSource({
     "LOCAL, the replica of n3 lacks 2 acknowledged writes",
-    "TRANSFER, no final read with n3 as the leader reflects it"
+    "TRANSFER, neither does any final read with n3 as the leader"
   })
   void findsLossOnOneFollower(AuditStep offer, String text) throws InterruptedException {
     cluster.offers.add(offer);

@@ -106,7 +106,7 @@ final class TriageTest {
   @CsvSource({"1.3.14, true", "1.4.1, false"})
   void findingInAnOldReleaseIsSimilarToItsFixedBug(String version, boolean isSimilar) {
     ClusterPlan cluster =
-        new ClusterPlan("jraft", Deployment.SIMULATION, 3, Settings.NONE.with("version", version));
+        new ClusterPlan("jraft", Deployment.SIMULATION, 3, Settings.NONE.with("library", version));
 
     Triage.Attribution attribution =
         new Triage(List.of(), (_, _) -> Optional.empty())

@@ -139,8 +139,9 @@ final class SummaryTest {
             violating("1.4", "A"));
 
     assertThat(summary.findings().getFirst().details())
-        .contains("It appeared between 1.1, which passed on 2026-12-21, and 1.3.");
-    assertThat(summary.notes()).contains("tested raft 1.4");
+        .contains(
+            "It appeared between 1.1, with which this combination passed on 2026-12-21, and 1.3.");
+    assertThat(summary.tables().toString()).contains("raft 1.4");
   }
 
   @Test
@@ -160,8 +161,19 @@ final class SummaryTest {
             .toList();
 
     assertThat(screen).hasSizeLessThan(24).anyMatch(line -> line.contains("38 more"));
-    assertThat(screen.get(2)).contains("Lost write");
+    assertThat(screen.get(2)).contains("An acknowledged write was lost");
     assertThat(screen.getLast()).contains("suite accept lost-write-");
+  }
+
+  @Test
+  void readsANightThatLacksANewFigure() throws IOException {
+    Results night = night(0, Optional.empty(), true, Tallies.of(Status.VALID, "1"));
+    Path file = write(night).resolve(Results.FILE);
+    String text = Files.readString(file);
+    assertThat(text).contains("\"overloaded-runs\"");
+    Files.writeString(file, text.replace("\"overloaded-runs\"", "\"removed-figure\""));
+
+    assertThat(Results.read(file)).isEqualTo(night);
   }
 
   @Test
