@@ -535,8 +535,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.7.0</version>
           <configuration>
-            <!-- Labrys calls the C library, and Testcontainers loads a native library. -->
-            <argLine>--enable-native-access=ALL-UNNAMED ${test.jvm}</argLine>
+            <!-- Labrys calls the C library, and Testcontainers loads a native library. The command line
+                 formats numbers in English in every locale, and tests expect the same. -->
+            <argLine>--enable-native-access=ALL-UNNAMED -Duser.language=en -Duser.country=US ${test.jvm}</argLine>
             <groups>${tags}</groups>
             <systemPropertyVariables>
               <test.full>${test.full}</test.full>

@@ -70,7 +70,11 @@ public class Seats implements Workload, KeyedScript {
 
   static void checkFinalOwners(Review review) {
     for (List<Operation> seat : review.byKey()) {
-      check(seat.stream().filter(each -> each.function().equals("booking") || review.isFinal(each)).toList(), review);
+      check(
+          seat.stream()
+              .filter(each -> each.function().equals("booking") || review.isFinal(each))
+              .toList(),
+          review);
     }
   }
 }

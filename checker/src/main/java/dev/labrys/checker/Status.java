@@ -7,7 +7,7 @@ import dev.labrys.history.PublicApi;
 public enum Status {
   /// The history satisfies the checked property.
   VALID,
-  /// Nothing was tested, so nothing was proved.
+  /// Too little was tested to prove anything.
   VACUOUS,
   /// A checker ran out of time or memory.
   UNKNOWN,

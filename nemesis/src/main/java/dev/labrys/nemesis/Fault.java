@@ -182,7 +182,7 @@ public final class Fault {
   }
 
   private <E extends Enum<E>> Set<E> collect(
-      Class<E> type, List<FaultDefinition.Conditional<E>> declarations) {
+      Class<E> type, List<FaultKindProperties.Conditional<E>> declarations) {
     Set<E> all = EnumSet.noneOf(type);
     declarations.forEach(declaration -> all.addAll(declaration.apply(this)));
     return Collections.unmodifiableSet(all);
@@ -286,7 +286,7 @@ public final class Fault {
   ///
   /// @param isConfirmed whether the cluster confirmed that the fault was in force
   public Phrases phrases(boolean isConfirmed) {
-    FaultDefinition definition = kind.definition();
+    FaultKindProperties definition = kind.definition();
     return isConfirmed || definition.unconfirmedPhrases.isEmpty()
         ? definition.phrases.apply(this)
         : definition.unconfirmedPhrases.get();

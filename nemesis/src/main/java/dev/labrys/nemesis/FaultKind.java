@@ -49,7 +49,7 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.nemesis.DesiredState.ProcessState;
 import dev.labrys.nemesis.Fault.Direction;
 import dev.labrys.nemesis.Fault.Phrases;
-import dev.labrys.nemesis.FaultDefinition.Request;
+import dev.labrys.nemesis.FaultKindProperties.Request;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -420,9 +420,9 @@ public enum FaultKind {
 
   // It is not modified after the constant is initialized.
   @SuppressWarnings("ImmutableEnumChecker")
-  private final FaultDefinition definition;
+  private final FaultKindProperties definition;
 
-  FaultKind(FaultDefinition definition) {
+  FaultKind(FaultKindProperties definition) {
     this.definition = definition;
   }
 
@@ -477,7 +477,7 @@ public enum FaultKind {
     return Arrays.stream(values()).filter(kind -> kind.toString().equals(name)).findFirst();
   }
 
-  FaultDefinition definition() {
+  FaultKindProperties definition() {
     return definition;
   }
 
@@ -522,11 +522,11 @@ public enum FaultKind {
     }
   }
 
-  private static FaultDefinition define(String description) {
-    return new FaultDefinition(description);
+  private static FaultKindProperties define(String description) {
+    return new FaultKindProperties(description);
   }
 
-  private static FaultDefinition clock(String description) {
+  private static FaultKindProperties clock(String description) {
     return define(description)
         .group("clock")
         .targets(ONE, LEADER, MINORITY)
@@ -535,12 +535,12 @@ public enum FaultKind {
         .hazard(Hazard.CLOCK);
   }
 
-  private static FaultDefinition disk(String description, Capability need) {
+  private static FaultKindProperties disk(String description, Capability need) {
     return define(description).group("disk").targets(LEADER, ONE, MINORITY).needs(need);
   }
 
   /// Defines a fault that makes writes fail, to which a node usually reacts by exiting.
-  private static FaultDefinition failingDisk(String description, Capability need, Disk disk) {
+  private static FaultKindProperties failingDisk(String description, Capability need, Disk disk) {
     return disk(description, need)
         .effects(FaultEffect.FAILS_WRITES)
         .hazard(Hazard.KILL)

@@ -28,7 +28,8 @@ public interface Links extends AutoCloseable {
     return false;
   }
 
-  /// Sets a listener that is called whenever a node or a client sends data. The data is not forwarded until the listener returns.
+  /// Sets a listener that is called whenever a node or a client sends data. The data is not
+  /// forwarded until the listener returns.
   default void intercept(Consumer<DirectedLink> listener) {}
 
   /// Returns `others` plus the capabilities of these links.

@@ -95,7 +95,7 @@ final class GrowOnlySetChecker implements SpecializedAlgorithm {
 
     SearchAnswer decide(long[] reads) {
       PrecedenceGraph precedence =
-          new PrecedenceGraph(partition, ChangeReadLayers.nodes(reads.length + 1));
+          new PrecedenceGraph(partition, ChangeReadLayers.extraVertices(reads.length + 1));
       ChangeReadLayers levels = new ChangeReadLayers(precedence, partition.size());
       boolean[] isPlaced = new boolean[values.size()];
       boolean[] isIncluded = new boolean[partition.size()];
@@ -108,7 +108,7 @@ final class GrowOnlySetChecker implements SpecializedAlgorithm {
           return incomparableReadsViolation(previousRead, read);
         }
         if (current.size() > previous.size()) {
-          levels.nextLevel();
+          levels.nextLayer();
           SearchAnswer violation = placeNew(current, levels, isPlaced, isIncluded, read);
           if (violation != null) {
             return violation;

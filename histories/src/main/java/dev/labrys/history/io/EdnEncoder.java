@@ -154,7 +154,7 @@ final class EdnEncoder implements EventEncoder {
   }
 
   private static void field(Utf8Buffer out, String prefix, Value value) {
-    EdnValues.value(out.ascii(prefix), value);
+    EdnValueWriter.value(out.ascii(prefix), value);
   }
 
   private void end(Utf8Buffer out, Event event, Map<Value, Value> extras) {
@@ -166,8 +166,8 @@ final class EdnEncoder implements EventEncoder {
       if (extra.getKey() instanceof Value.Keyword name && RESERVED.contains(name.name())) {
         reservedExtras.put(extra.getKey(), extra.getValue());
       } else {
-        EdnValues.value(out.ascii(", "), extra.getKey());
-        EdnValues.value(out.ascii(' '), extra.getValue());
+        EdnValueWriter.value(out.ascii(", "), extra.getKey());
+        EdnValueWriter.value(out.ascii(' '), extra.getValue());
       }
     }
     if (!reservedExtras.isEmpty()) {

@@ -62,13 +62,13 @@ final class EtcdLogEncoder implements EventEncoder {
       String function,
       Value value,
       Map<Value, Value> extras) {
-    EdnValues.value(out.ascii(EtcdLogParser.PREFIX), process);
-    EdnValues.value(out.ascii('\t'), type);
+    EdnValueWriter.value(out.ascii(EtcdLogParser.PREFIX), process);
+    EdnValueWriter.value(out.ascii('\t'), type);
     EdnTags.keyword(out.ascii('\t'), function);
-    EdnValues.value(out.ascii('\t'), value);
+    EdnValueWriter.value(out.ascii('\t'), value);
     for (Map.Entry<Value, Value> extra : extras.entrySet()) {
       if (extra.getKey().equals(ERROR)) {
-        EdnValues.value(out.ascii('\t'), extra.getValue());
+        EdnValueWriter.value(out.ascii('\t'), extra.getValue());
       } else if (!extra.getKey().equals(JepsenEvents.VALUE)
           && !extra.getKey().equals(JepsenEvents.TYPE)) {
         throw unsupported("extra entries such as " + extra.getKey());

@@ -91,6 +91,8 @@ public record RunRecord(RunHistory history, RunEvents events, Optional<Path> nod
     return events.setup();
   }
 
+  /// Returns all operations, including the audit's reads, which begin at [RunEvents#loadEndNanos]
+  /// or later.
   public List<Operation> operations() {
     return history.whole().operations();
   }

@@ -191,13 +191,18 @@ public final class ForwardProxy implements Closeable {
           ChannelFuture _ =
               channel
                   .writeAndFlush(Unpooled.EMPTY_BUFFER)
-                  .addListener(_ -> { ChannelFuture _ = channel.shutdownOutput(); });
+                  .addListener(_ -> {
+                    ChannelFuture _ = channel.shutdownOutput();
+                  });
         });
         Future<?> _ =
             context
                 .executor()
                 .schedule(
-                    () -> { ChannelFuture _ = context.close(); }, peer == null ? 0 : timeout.toNanos(),
+                    () -> {
+                      ChannelFuture _ = context.close();
+                    },
+                    peer == null ? 0 : timeout.toNanos(),
                     TimeUnit.NANOSECONDS);
       }
     }
@@ -205,7 +210,9 @@ public final class ForwardProxy implements Closeable {
     @Override
     public void channelInactive(ChannelHandlerContext context) {
       connections.decrementAndGet();
-      whenConnected(channel -> { ChannelFuture _ = channel.close(); });
+      whenConnected(channel -> {
+        ChannelFuture _ = channel.close();
+      });
     }
 
     private void whenConnected(Consumer<SocketChannel> action) {

@@ -5,8 +5,8 @@ import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.keyvalue.store.Command;
 import dev.labrys.cluster.keyvalue.store.Datum;
 import dev.labrys.cluster.keyvalue.store.Query;
-import dev.labrys.cluster.keyvalue.store.StepResult;
 import dev.labrys.cluster.keyvalue.store.Store;
+import dev.labrys.cluster.keyvalue.store.StoreOperationResult;
 import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.history.Value;
 import java.util.Base64;
@@ -55,16 +55,16 @@ final class KeyValueMapping {
               value ->
                   done(
                       call,
-                      new StepResult.Found(
+                      new StoreOperationResult.Found(
                           value.map(KeyValueMapping::datum).orElse(Datum.nothing()))));
       case Command.Put(_, Datum value) ->
-          new KeyValueStep.Put(key, text(value), done(call, new StepResult.Done()));
+          new KeyValueStep.Put(key, text(value), done(call, new StoreOperationResult.Done()));
       case Command.CompareAndSet(_, Datum expected, Datum replacement) ->
           new KeyValueStep.Cas(
               key,
               expected.isNothing() ? Optional.empty() : Optional.of(text(expected)),
               text(replacement),
-              isSwapped -> done(call, new StepResult.Bool(isSwapped)));
+              isSwapped -> done(call, new StoreOperationResult.Bool(isSwapped)));
       default -> throw new UnsupportedOperationException("a key does not support " + call.step());
     };
   }
@@ -81,8 +81,8 @@ final class KeyValueMapping {
             return new KeyValueStep.Done(Reply.failed(reason).asMalformed(Reply.Form.CORRUPT));
           }
           Store object = decoded.get();
-          StepResult answer = object.perform(call.step());
-          if (call.step() instanceof Query || answer instanceof StepResult.Refused) {
+          StoreOperationResult answer = object.perform(call.step());
+          if (call.step() instanceof Query || answer instanceof StoreOperationResult.Refused) {
             return done(call, answer);
           }
           String updated = Base64.getEncoder().encodeToString(object.snapshot().toArray());
@@ -94,7 +94,7 @@ final class KeyValueMapping {
         });
   }
 
-  private static KeyValueStep done(StoreCall call, StepResult answer) {
+  private static KeyValueStep done(StoreCall call, StoreOperationResult answer) {
     return new KeyValueStep.Done(call.reply(answer));
   }
 

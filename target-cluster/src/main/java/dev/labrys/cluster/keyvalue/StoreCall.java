@@ -4,8 +4,8 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.keyvalue.store.Command;
 import dev.labrys.cluster.keyvalue.store.Query;
-import dev.labrys.cluster.keyvalue.store.StepResult;
 import dev.labrys.cluster.keyvalue.store.StoreOperation;
+import dev.labrys.cluster.keyvalue.store.StoreOperationResult;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import java.util.Optional;
@@ -14,7 +14,8 @@ import java.util.function.Function;
 /// The store command or query for an action, and the conversion of its response.
 ///
 /// @param decoder converts the response to a value of the model; empty if the operation failed
-public record StoreCall(StoreOperation step, Function<StepResult, Optional<Value>> decoder) {
+public record StoreCall(
+    StoreOperation step, Function<StoreOperationResult, Optional<Value>> decoder) {
 
   /// Returns the call for `action`. Objects of different models are separate, even with equal keys.
   ///
@@ -37,7 +38,7 @@ public record StoreCall(StoreOperation step, Function<StepResult, Optional<Value
   }
 
   /// Converts the store's response to a client reply.
-  public Reply reply(StepResult answer) {
+  public Reply reply(StoreOperationResult answer) {
     return decoder
         .apply(answer)
         .map(value -> Reply.of(Outcome.ok(value)))
@@ -111,7 +112,7 @@ public record StoreCall(StoreOperation step, Function<StepResult, Optional<Value
     };
   }
 
-  private static Optional<Value> ifSuccessful(StepResult answer) {
+  private static Optional<Value> ifSuccessful(StoreOperationResult answer) {
     return StoreValueTranslator.toValue(answer)
         .filter(value -> !value.isNil() && !value.equals(Value.of(false)));
   }

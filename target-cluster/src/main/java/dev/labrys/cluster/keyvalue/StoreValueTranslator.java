@@ -2,7 +2,7 @@ package dev.labrys.cluster.keyvalue;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.keyvalue.store.Datum;
-import dev.labrys.cluster.keyvalue.store.StepResult;
+import dev.labrys.cluster.keyvalue.store.StoreOperationResult;
 import dev.labrys.history.Value;
 import java.util.List;
 import java.util.Optional;
@@ -79,16 +79,16 @@ record StoreValueTranslator(Action action) {
   }
 
   /// Returns the value in a response, or empty if the store rejected the operation.
-  static Optional<Value> toValue(StepResult answer) {
+  static Optional<Value> toValue(StoreOperationResult answer) {
     return switch (answer) {
-      case StepResult.Done _ -> Optional.of(Value.nil());
-      case StepResult.Found(Datum datum) -> Optional.of(value(datum));
-      case StepResult.Bool(boolean result) -> Optional.of(Value.of(result));
-      case StepResult.Items(List<Datum> items) ->
+      case StoreOperationResult.Done _ -> Optional.of(Value.nil());
+      case StoreOperationResult.Found(Datum datum) -> Optional.of(value(datum));
+      case StoreOperationResult.Bool(boolean result) -> Optional.of(Value.of(result));
+      case StoreOperationResult.Items(List<Datum> items) ->
           Optional.of(new Value.Sequence(items.stream().map(StoreValueTranslator::value).toList()));
-      case StepResult.Batch _ ->
+      case StoreOperationResult.Batch _ ->
           throw new IllegalArgumentException("expected a single result, got " + answer);
-      case StepResult.Refused _ -> Optional.empty();
+      case StoreOperationResult.Refused _ -> Optional.empty();
     };
   }
 }

@@ -3,8 +3,8 @@ package dev.labrys.cluster.keyvalue;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.keyvalue.store.Command;
 import dev.labrys.cluster.keyvalue.store.Query;
-import dev.labrys.cluster.keyvalue.store.StepResult;
 import dev.labrys.cluster.keyvalue.store.StoreOperation;
+import dev.labrys.cluster.keyvalue.store.StoreOperationResult;
 import dev.labrys.history.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,8 +60,8 @@ record Transaction(List<Value.Sequence> operations, List<StoreOperation> steps) 
   }
 
   /// Returns the micro-operations with the results of reads filled in.
-  Optional<Value> read(StepResult answer) {
-    if (!(answer instanceof StepResult.Batch(List<StepResult> answers))) {
+  Optional<Value> read(StoreOperationResult answer) {
+    if (!(answer instanceof StoreOperationResult.Batch(List<StoreOperationResult> answers))) {
       return Optional.empty();
     }
     List<Value> output = new ArrayList<>();

@@ -54,12 +54,12 @@ final class BridgeTap implements Closeable {
   private static final CFunction SEND =
       CFunction.of("send", JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT);
 
-  private final OpenFile socket;
+  private final NativeDescriptor socket;
   private final Arena arena = Arena.ofConfined();
   private final MemorySegment buffer = arena.allocate(MAX_FRAME_BYTES);
   private final MemorySegment pollFd = arena.allocate(JAVA_INT, 2);
 
-  private BridgeTap(OpenFile socket) {
+  private BridgeTap(NativeDescriptor socket) {
     this.socket = socket;
     pollFd.set(JAVA_INT, 0, socket.descriptor());
     pollFd.set(JAVA_SHORT, 4, POLLIN);
@@ -73,13 +73,14 @@ final class BridgeTap implements Closeable {
   /// Opens a socket, and leaves the calling thread in the network namespace of the bridge.
   static BridgeTap open(Bridge bridge) throws IOException {
     if (bridge.namespace().isPresent()) {
-      try (OpenFile namespace = OpenFile.read(bridge.namespace().get())) {
+      try (NativeDescriptor namespace = NativeDescriptor.read(bridge.namespace().get())) {
         SETNS.call("enter the namespace of the bridge", namespace.descriptor(), 0);
       }
     }
     BridgeTap opened =
         new BridgeTap(
-            new OpenFile((int) SOCKET.call("open a packet socket", AF_PACKET, SOCK_RAW, 0)));
+            new NativeDescriptor(
+                (int) SOCKET.call("open a packet socket", AF_PACKET, SOCK_RAW, 0)));
     try {
       opened.bind(bridge.name());
       return opened;

@@ -11,7 +11,7 @@ import dev.labrys.harness.cli.output.VerboseOption;
 import dev.labrys.harness.cli.run.CheckSystemCommand;
 import dev.labrys.harness.cli.run.HuntCommand;
 import dev.labrys.harness.cli.run.KeepCommand;
-import dev.labrys.harness.cli.run.LabCommand;
+import dev.labrys.harness.cli.run.MitLabCommand;
 import dev.labrys.harness.cli.run.OpenCommand;
 import dev.labrys.harness.cli.run.ReplayCommand;
 import dev.labrys.harness.cli.run.ReproCommand;
@@ -243,7 +243,7 @@ public final class Labrys {
     commands.put("open", () -> new OpenCommand(terminal));
     commands.put("merge", () -> new MergeCommand(terminal));
     commands.put("keep", () -> new KeepCommand(terminal, drivers));
-    commands.put("lab", () -> new LabCommand(terminal));
+    commands.put("lab", () -> new MitLabCommand(terminal));
     commands.put("shrink", () -> new ShrinkCommand(terminal, drivers));
     commands.put(
         "suite",

@@ -43,6 +43,7 @@ final class CommandReferenceTest {
                 .filter(option -> !option.hidden())
                 .map(OptionSpec::longestName)
                 .distinct())
+        .as("the visible options; see 'Adding a setting' in CONTRIBUTING.md")
         .hasSizeLessThanOrEqualTo(54);
   }
 

@@ -6,7 +6,7 @@ import static dev.labrys.harness.cli.GeneratedPage.tableHead;
 import dev.labrys.checker.run.Symptom;
 import dev.labrys.cluster.config.RecordField;
 import dev.labrys.harness.systemfile.Placeholder;
-import dev.labrys.harness.systemfile.Placeholders;
+import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.history.record.Tolerance;
 import java.io.IOException;
@@ -75,7 +75,7 @@ final class SystemFileReferenceTest {
       if (field.key().equals("election-timeout")) {
         for (TestSetting<?> setting : TestSetting.SHARED) {
           String form = setting.type().javaType() == Duration.class ? "duration" : "number";
-          page.append(row(code(setting.name()), form, "none", setting.description()));
+          page.append(row(code(setting.name()), form, "that of the option", setting.description()));
         }
       }
     }
@@ -149,7 +149,7 @@ final class SystemFileReferenceTest {
   /// placeholders.
   private static Stream<String> accepting(
       Placeholder.Group group, String prefix, RecordField field) {
-    Placeholders placeholders = field.component().getAnnotation(Placeholders.class);
+    Accepts placeholders = field.component().getAnnotation(Accepts.class);
     return placeholders != null && placeholders.value().accepts(group)
         ? Stream.of(prefix + field.key())
         : SystemFileFields.nested(field).stream()

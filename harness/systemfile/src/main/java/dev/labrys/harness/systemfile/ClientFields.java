@@ -8,6 +8,7 @@ import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.keyvalue.http.HttpMapping;
+import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ record ClientFields(
             "Starts a gateway for each node that has its own client protocol. It serves the line"
                 + " protocol on `{listen}` and forwards to `{node}`, without retries. Faults don't"
                 + " affect it.")
-        @Placeholders(Scope.GATEWAY)
+        @Accepts(Scope.GATEWAY)
         Optional<Template> gateway,
     @Doc("A [Java client](systems.md#java-clients), which replaces the line protocol.")
         Optional<JavaClient.Named> client,

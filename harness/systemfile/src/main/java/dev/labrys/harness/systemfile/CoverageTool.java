@@ -1,6 +1,7 @@
 package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.config.Doc;
+import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
 import dev.labrys.harness.systemfile.artifacts.BuildCommands;
 import dev.labrys.simulator.api.SimulatedSystem;
@@ -17,10 +18,9 @@ record CoverageTool(
     @Doc(
             "Runs in `{build}` after the hunt. It must write `{report}/index.html`, and print the"
                 + " total on its last line.")
-        @Placeholders(Scope.COVERAGE)
+        @Accepts(Scope.COVERAGE)
         Template report,
-    @Doc("Libraries that join `{classpath}` while coverage is measured.")
-        @Placeholders(Scope.LIBRARIES)
+    @Doc("Libraries that join `{classpath}` while coverage is measured.") @Accepts(Scope.LIBRARIES)
         List<Template> maven) {
 
   static boolean isEnabled(Map<String, List<String>> values) {

@@ -82,7 +82,8 @@ record DescribedSimulation(
 
   /// Gives each node its own settings, and keeps a panic in the adapter from being reported as a
   /// bug in its library.
-  private record LibraryNodes(Nodes nodes, List<String> perNode, Optional<AdapterFunctions> adapter)
+  private record LibraryNodes(
+      Nodes nodes, List<String> perNode, Optional<SimulationFields.AdapterFunctions> adapter)
       implements Nodes {
     @Override
     public void step(int node, long nowNanos, Input input, Consumer<Output> outputs) {

@@ -3,6 +3,7 @@ package dev.labrys.harness.systemfile;
 import dev.labrys.cluster.ClientFactory;
 import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
 import dev.labrys.harness.systemfile.access.ContextLoaderClientFactory;
 import java.io.File;
@@ -35,7 +36,7 @@ sealed interface JavaClient permits JavaClient.Named, SqlFields {
   record Named(
       @Doc(key = "class", value = "The name of its class.") String className,
       @Doc(key = "classpath", value = "Its jars and directories, relative to this file.")
-          @Placeholders(Scope.PATHS)
+          @Accepts(Scope.PATHS)
           List<Template> classPath,
       @Doc("Whether it chooses the nodes by itself.") boolean findsLeader)
       implements JavaClient {

@@ -7,6 +7,7 @@ import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,7 @@ record LeaderFields(
             "A path on the client port, or `{admin}` and a path. The text is the status code of a"
                 + " GET, a space, and the body.")
         Optional<Url> url,
-    @Doc("A command as in `setup.run`. The text is its output.") @Placeholders(Scope.START)
+    @Doc("A command as in `setup.run`. The text is its output.") @Accepts(Scope.START)
         Optional<Template> run,
     @Doc(
             "A pattern that is in the text of `url` or `run` only if that node leads. It may have"

@@ -136,9 +136,9 @@ final class NodeEndpoints implements Closeable {
     }
   }
 
-  /// Finds the role of a node by the field `leader`.
+  /// Finds the role of a node as the system file's `leader` says: from a URL, a command or its log.
   ///
-  /// @param placeholders those of the node
+  /// @param placeholders the node's values for those in the command and the patterns
   NodeStatus role(
       LeaderFields leader,
       Runbook.Access node,

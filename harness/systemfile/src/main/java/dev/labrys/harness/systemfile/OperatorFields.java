@@ -9,6 +9,7 @@ import dev.labrys.cluster.config.Default;
 import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
 import dev.labrys.history.record.FaultEffect;
 import java.time.Duration;
@@ -44,7 +45,7 @@ record OperatorFields(
     @Doc(
             "Installs the release `{version}` as `bin/PROGRAM` in its working directory, which is"
                 + " then cached.")
-        @Placeholders(Scope.PATHS)
+        @Accepts(Scope.PATHS)
         Optional<Template> install,
     @Doc("The vendor's steps, as in `setup`. They may use `{target-version}`.")
         @Default(Default.EMPTY)

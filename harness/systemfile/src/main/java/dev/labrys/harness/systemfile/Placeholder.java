@@ -1,5 +1,9 @@
 package dev.labrys.harness.systemfile;
 
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -110,6 +114,13 @@ public enum Placeholder {
     public boolean accepts(Group group) {
       return groups.contains(group);
     }
+  }
+
+  /// Declares the placeholders that the [Template]s of a field may have.
+  @Retention(RetentionPolicy.RUNTIME)
+  @Target(ElementType.RECORD_COMPONENT)
+  public @interface Accepts {
+    Scope value();
   }
 
   private static final Set<Placeholder> ADDRESSES =

@@ -3,6 +3,7 @@ package dev.labrys.harness.systemfile;
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.host.ExternalCommand;
+import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
 import java.io.File;
 import java.io.IOException;
@@ -24,12 +25,12 @@ record PreparationFields(
                 + " `.labrys`, beside this file. Commit it.")
         Optional<VendoredSdk> vendorSdk,
     @Doc("Java libraries to download for `{classpath}`, each as `GROUP:ARTIFACT:VERSION`.")
-        @Placeholders(Scope.LIBRARIES)
+        @Accepts(Scope.LIBRARIES)
         List<Template> maven,
     @Doc(
             "Builds the nodes. It runs in `{build}` with the environment of Labrys, once per"
                 + " `labrys` command and combination of the settings that it uses.")
-        @Placeholders(Scope.BUILD)
+        @Accepts(Scope.BUILD)
         Optional<Template> build,
     @Doc(
             "Lets `--set library=` select a release or a directory of the library, which runs"

@@ -8,6 +8,7 @@ import dev.labrys.cluster.config.Default;
 import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.host.ShellWords;
+import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
 import dev.labrys.history.record.ServerMilestone;
 import java.util.ArrayList;
@@ -26,11 +27,11 @@ record ServerFields(
             "Starts one node, which serves [the line protocol](line-protocol.md) on `{client}`. It"
                 + " runs in `{data}`, or in the working directory of its image, and must recover"
                 + " from `{data}` after a kill. Required by the drivers `binary` and `jvm`.")
-        @Placeholders(Scope.START)
+        @Accepts(Scope.START)
         Optional<Template> start,
     @Doc("The text for each node in `{others}` and `{all}`.")
         @Default("{id}={dial}")
-        @Placeholders(Scope.MEMBER)
+        @Accepts(Scope.MEMBER)
         Template memberFormat,
     @Doc(
             "`per-link`: each node dials a peer at a different address, that of the link's proxy."
@@ -55,7 +56,7 @@ record ServerFields(
             "Prepares `{data}` before each start at which it is empty, with the placeholders and"
                 + " the environment of `start`. Meanwhile the directory has the file"
                 + " `.labrys-init`. An image needs `sh`, `ls`, `find`, `rm` and `sync`.")
-        @Placeholders(Scope.START)
+        @Accepts(Scope.START)
         Optional<Template> init,
     @Doc("What differs for `n1`, unless it has rejoined without its data.") @Default(Default.EMPTY)
         Start firstNode,
@@ -76,7 +77,7 @@ record ServerFields(
             "[Finds the leader](line-protocol.md#leaders-without-status) of a server without"
                 + " `status`, by one of `url`, `run` and `log`. Patterns are regular expressions.")
         Optional<LeaderFields> leader,
-    @Doc("Prints the version for reports on its first line.") @Placeholders(Scope.PATHS)
+    @Doc("Prints the version for reports on its first line.") @Accepts(Scope.PATHS)
         Optional<Template> version,
     @Doc(
             "Log messages that indicate a crash even if the process keeps running: `[\"panic:\","
@@ -125,8 +126,8 @@ record ServerFields(
 
   /// What differs between the first node and the others.
   record Start(
-      @Doc("Replaces `init`.") @Placeholders(Scope.START) Optional<Template> init,
-      @Doc("Follow those of `start`, at every start.") @Placeholders(Scope.START)
+      @Doc("Replaces `init`.") @Accepts(Scope.START) Optional<Template> init,
+      @Doc("Follow those of `start`, at every start.") @Accepts(Scope.START)
           Optional<Template> arguments) {}
 
   /// The lines of a node's output that show milestones.

@@ -18,6 +18,7 @@ import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.sql.SqlClient;
 import dev.labrys.cluster.sql.SqlMapping;
+import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
 import java.sql.Driver;
 import java.sql.SQLException;
@@ -37,16 +38,15 @@ import java.util.regex.Pattern;
 
 /// The field `sql` of a system file.
 record SqlFields(
-    @Doc("Its driver, as `GROUP:ARTIFACT:VERSION` or a jar.") @Placeholders(Scope.PATHS)
-        Template driver,
-    @Doc("The URL, with settings and the address `{node}`.") @Placeholders(Scope.URL) Template url,
+    @Doc("Its driver, as `GROUP:ARTIFACT:VERSION` or a jar.") @Accepts(Scope.PATHS) Template driver,
+    @Doc("The URL, with settings and the address `{node}`.") @Accepts(Scope.URL) Template url,
     @Doc("The user, unless a cluster file names one.") Optional<String> user,
     @Doc("The environment variable that has its password.") Optional<String> passwordEnv,
     @Doc(
             "What connections ask for: `read-uncommitted`, `read-committed`, `repeatable-read`,"
                 + " `serializable`, or a setting.")
         @Default("serializable")
-        @Placeholders(Scope.SETTINGS)
+        @Accepts(Scope.SETTINGS)
         Template isolation,
     @Doc("Creates the table unless it exists. All statements may use settings.")
         @Default("CREATE TABLE IF NOT EXISTS labrys (k VARCHAR(200) PRIMARY KEY, v VARCHAR(8000))")

@@ -12,6 +12,7 @@ import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.sql.SqlMapping;
 import dev.labrys.cluster.watch.Readiness;
+import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
 import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
 import dev.labrys.harness.systemfile.settings.TestSettings;
@@ -71,7 +72,7 @@ record SystemFile(
     @Doc(
             "Environment variables of `start` and `simulate`. A server inherits only a few"
                 + " others, such as `PATH`. For `simulate`, the placeholders of a node are empty.")
-        @Placeholders(Scope.START)
+        @Accepts(Scope.START)
         Map<String, Template> environment,
     @Doc(
             "[The kinds of node](../how-to/roles.md), by name. Each may have its own `start`,"
@@ -96,7 +97,7 @@ record SystemFile(
     @Doc(
             "The [level](levels.md) that the system promises, if not linearizability. It may be a"
                 + " setting.")
-        @Placeholders(Scope.SETTINGS)
+        @Accepts(Scope.SETTINGS)
         Optional<Template> level,
     @Doc(
             "A Java file with [your own workloads, client or faults](../how-to/own-test.md),"

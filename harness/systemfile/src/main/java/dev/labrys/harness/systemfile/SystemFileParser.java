@@ -136,7 +136,7 @@ final class SystemFileParser {
         .parsing(
             UserJavaCode.class,
             yaml -> UserJavaCode.parse(YamlFields.text(yaml), path.resolveSibling("")))
-        .parsing(AdapterFunctions.class, AdapterFunctions::parse)
+        .parsing(SimulationFields.AdapterFunctions.class, SimulationFields.AdapterFunctions::parse)
         .parsing(ComposeSpec.class, yaml -> ComposeSpec.parse(yaml, path))
         .parsing(LeaderFields.Url.class, LeaderFields.Url::parse)
         .parsing(LeaderFields.Regex.class, yaml -> LeaderFields.Regex.parse(yaml, templates))

@@ -2,6 +2,7 @@ package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.config.RecordField;
 import dev.labrys.cluster.config.Yaml;
+import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +27,7 @@ record TemplateParser(
   }
 
   Template parse(Yaml yaml, RecordField field) {
-    return parse(yaml, field.component().getAnnotation(Placeholders.class).value());
+    return parse(yaml, field.component().getAnnotation(Accepts.class).value());
   }
 
   Template parse(Yaml yaml, Scope scope) {

@@ -39,7 +39,8 @@ final class HostedNode implements Node, Hardware {
   private final Map<String, Long> reportedNanos = new HashMap<>();
   private final List<String> blocks = new ArrayList<>();
   private final NodeDevices devices =
-      new NodeDevices(this::emit, events -> emit(new Output.Append(JvmBootParameters.EVENTS, events)));
+      new NodeDevices(
+          this::emit, events -> emit(new Output.Append(JvmBootParameters.EVENTS, events)));
   private Consumer<Output> outputs;
   private Machine machine;
   private List<Integer> ports = List.of();
@@ -93,7 +94,8 @@ final class HostedNode implements Node, Hardware {
     List<Integer> listening = machine.network.listeningPorts();
     if (!listening.equals(ports)) {
       ports = listening;
-      outputs.accept(new Output.Append(JvmBootParameters.PORTS, JvmBootParameters.encodePorts(ports)));
+      outputs.accept(
+          new Output.Append(JvmBootParameters.PORTS, JvmBootParameters.encodePorts(ports)));
     }
     if (timerNanos != machine.scheduler.nextNanos()) {
       timerNanos = machine.scheduler.nextNanos();
@@ -147,7 +149,8 @@ final class HostedNode implements Node, Hardware {
 
   @Override
   public void refused(String message) {
-    outputs.accept(new Output.Append(JvmBootParameters.REFUSALS, message.getBytes(StandardCharsets.UTF_8)));
+    outputs.accept(
+        new Output.Append(JvmBootParameters.REFUSALS, message.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Override

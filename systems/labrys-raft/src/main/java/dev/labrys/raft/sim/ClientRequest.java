@@ -3,8 +3,8 @@ package dev.labrys.raft.sim;
 import dev.labrys.cluster.keyvalue.store.Command;
 import dev.labrys.cluster.keyvalue.store.Datum;
 import dev.labrys.cluster.keyvalue.store.Query;
-import dev.labrys.cluster.keyvalue.store.StepResult;
 import dev.labrys.cluster.keyvalue.store.StoreOperation;
+import dev.labrys.cluster.keyvalue.store.StoreOperationResult;
 import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import dev.labrys.raft.store.SessionCommand;
@@ -55,9 +55,9 @@ public record ClientRequest(boolean isRead, Bytes bytes, boolean isText) {
     return Output.Reply.ok(
         id,
         switch (storeAnswer(result)) {
-          case StepResult.Found(Datum value) ->
+          case StoreOperationResult.Found(Datum value) ->
               value instanceof Datum.Text(Bytes text) ? text.text() : ABSENT;
-          case StepResult.Bool(boolean isTrue) -> Boolean.toString(isTrue);
+          case StoreOperationResult.Bool(boolean isTrue) -> Boolean.toString(isTrue);
           default -> "";
         });
   }
@@ -70,9 +70,9 @@ public record ClientRequest(boolean isRead, Bytes bytes, boolean isText) {
     }
   }
 
-  static StepResult storeAnswer(Bytes bytes) {
+  static StoreOperationResult storeAnswer(Bytes bytes) {
     try {
-      return StepResult.of(bytes);
+      return StoreOperationResult.of(bytes);
     } catch (WireFormatException e) {
       throw new IllegalStateException("malformed answer from the store", e);
     }

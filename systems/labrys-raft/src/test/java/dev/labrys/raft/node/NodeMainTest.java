@@ -69,7 +69,10 @@ final class NodeMainTest {
     command.addAll(List.of("--cluster", "demo", "--node", node, "--members", node));
     command.addAll(List.of("--data", folder.resolve("data").toString()));
     command.addAll(List.of(options));
-    Process process = new ProcessBuilder(command).start();
+    ProcessBuilder builder = new ProcessBuilder(command);
+    // The JVM would announce these variables on standard error.
+    builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
+    Process process = builder.start();
     processes.add(process);
     return process;
   }

@@ -6,8 +6,8 @@ import dev.labrys.cluster.keyvalue.store.Command;
 import dev.labrys.cluster.keyvalue.store.Datum;
 import dev.labrys.cluster.keyvalue.store.Query;
 import dev.labrys.cluster.keyvalue.store.StateMachine;
-import dev.labrys.cluster.keyvalue.store.StepResult;
 import dev.labrys.cluster.keyvalue.store.Store;
+import dev.labrys.cluster.keyvalue.store.StoreOperationResult;
 import dev.labrys.cluster.keyvalue.wire.Bytes;
 import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ final class SessionsTest {
   }
 
   private static SessionResponse total(long total) {
-    return new SessionResponse.Executed(new StepResult.Found(Datum.of(total)).toBytes());
+    return new SessionResponse.Executed(new StoreOperationResult.Found(Datum.of(total)).toBytes());
   }
 
   @Test

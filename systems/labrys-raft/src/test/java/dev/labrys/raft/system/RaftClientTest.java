@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Client;
-import dev.labrys.cluster.keyvalue.store.StepResult;
+import dev.labrys.cluster.keyvalue.store.StoreOperationResult;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.raft.store.SessionResponse;
@@ -37,7 +37,7 @@ final class RaftClientTest {
 
   private static final String OPENED = ok(new SessionResponse.Opened(7));
   private static final String DONE =
-      ok(new SessionResponse.Executed(new StepResult.Done().toBytes()));
+      ok(new SessionResponse.Executed(new StoreOperationResult.Done().toBytes()));
   private static final String EXPIRED =
       ok(new SessionResponse.Refused(SessionResponse.Reason.EXPIRED));
   private static final String BUSY = "fail busy";

@@ -9,14 +9,14 @@ import java.util.List;
 /// start empty.
 public sealed interface Command extends StoreOperation {
 
-  /// Sets a register to `value`. Returns [StepResult.Done].
+  /// Sets a register to `value`. Returns [StoreOperationResult.Done].
   record Put(String register, Datum value) implements Command {}
 
   /// Appends to the text in a register; an empty register counts as an empty string. Returns
-  /// [StepResult.Done], or [StepResult.Refused] if the register holds a number.
+  /// [StoreOperationResult.Done], or [StoreOperationResult.Refused] if the register holds a number.
   record Append(String register, Datum.Text suffix) implements Command {}
 
-  /// Clears a register. Returns [StepResult.Done].
+  /// Clears a register. Returns [StoreOperationResult.Done].
   record Delete(String register) implements Command {}
 
   /// Sets a register to `replacement` if it holds `expected`. Returns whether it was set.
@@ -31,7 +31,7 @@ public sealed interface Command extends StoreOperation {
   /// Adds to a set. Returns whether the element is new.
   record Insert(String set, Datum element) implements Command {}
 
-  /// Adds to the end of a queue. Returns [StepResult.Done].
+  /// Adds to the end of a queue. Returns [StoreOperationResult.Done].
   record Enqueue(String queue, Datum element) implements Command {}
 
   /// Removes the oldest element of a queue. Returns it, or nothing if the queue is empty.
@@ -45,7 +45,7 @@ public sealed interface Command extends StoreOperation {
   record Release(String lock, String owner) implements Command {}
 
   /// Executes several steps atomically. A refused step does not stop the others. Returns
-  /// [StepResult.Batch].
+  /// [StoreOperationResult.Batch].
   ///
   /// @param steps the steps, none of which is itself compound
   record All(List<StoreOperation> steps) implements Command {

@@ -15,14 +15,14 @@ final class Counters {
     return totals.getOrDefault(counter, 0L);
   }
 
-  StepResult add(String counter, long delta) {
+  StoreOperationResult add(String counter, long delta) {
     long total = total(counter) + delta;
     if (total == 0) {
       totals.remove(counter);
     } else {
       totals.put(counter, total);
     }
-    return new StepResult.Found(Datum.of(total));
+    return new StoreOperationResult.Found(Datum.of(total));
   }
 
   void write(WireWriter writer) {

@@ -25,22 +25,22 @@ final class Locks {
     }
   }
 
-  StepResult acquire(String name, String owner) {
+  StoreOperationResult acquire(String name, String owner) {
     Lock lock = locks.getOrDefault(name, Lock.NEW);
     if (lock.isHeld()) {
-      return new StepResult.Found(Datum.nothing());
+      return new StoreOperationResult.Found(Datum.nothing());
     }
     locks.put(name, new Lock(owner, true, lock.token() + 1));
-    return new StepResult.Found(Datum.of(lock.token() + 1));
+    return new StoreOperationResult.Found(Datum.of(lock.token() + 1));
   }
 
-  StepResult release(String name, String owner) {
+  StoreOperationResult release(String name, String owner) {
     Lock lock = locks.getOrDefault(name, Lock.NEW);
     boolean isHeld = lock.isHeldBy(owner);
     if (isHeld) {
       locks.put(name, new Lock(owner, false, lock.token()));
     }
-    return new StepResult.Bool(isHeld);
+    return new StoreOperationResult.Bool(isHeld);
   }
 
   void write(WireWriter writer) {

@@ -8,7 +8,7 @@ public sealed interface Query extends StoreOperation {
   /// Reads a register.
   record Get(String register) implements Query {}
 
-  /// Reads a list. Returns [StepResult.Items], in list order.
+  /// Reads a list. Returns [StoreOperationResult.Items], in list order.
   record ReadList(String list) implements Query {}
 
   /// Reads the item at a zero-based position in a list, or nothing if there is none.
@@ -17,10 +17,10 @@ public sealed interface Query extends StoreOperation {
   /// Reads a counter.
   record ReadCounter(String counter) implements Query {}
 
-  /// Reads a set. Returns [StepResult.Items], in insertion order.
+  /// Reads a set. Returns [StoreOperationResult.Items], in insertion order.
   record Elements(String set) implements Query {}
 
-  /// Runs several queries atomically. Returns [StepResult.Batch].
+  /// Runs several queries atomically. Returns [StoreOperationResult.Batch].
   ///
   /// @param queries the queries, none of which is itself compound
   record All(List<Query> queries) implements Query {

@@ -19,30 +19,30 @@ final class Registers {
     return values.getOrDefault(register, Datum.nothing());
   }
 
-  StepResult put(String register, Datum value) {
+  StoreOperationResult put(String register, Datum value) {
     if (value.isNothing()) {
       values.remove(register);
     } else {
       values.put(register, value.compact());
     }
-    return new StepResult.Done();
+    return new StoreOperationResult.Done();
   }
 
-  StepResult compareAndSet(String register, Datum expected, Datum replacement) {
+  StoreOperationResult compareAndSet(String register, Datum expected, Datum replacement) {
     boolean isExpected = value(register).equals(expected);
     if (isExpected) {
       put(register, replacement);
     }
-    return new StepResult.Bool(isExpected);
+    return new StoreOperationResult.Bool(isExpected);
   }
 
-  StepResult append(String register, Datum.Text suffix) {
+  StoreOperationResult append(String register, Datum.Text suffix) {
     return switch (value(register)) {
       case Datum.Nothing _ -> put(register, suffix);
-      case Datum.Int _ -> new StepResult.Refused(StepResult.Reason.NOT_A_TEXT);
+      case Datum.Int _ -> new StoreOperationResult.Refused(StoreOperationResult.Reason.NOT_A_TEXT);
       case Datum.Text(Bytes text) ->
           suffix.utf8().length() > MAX_TEXT_BYTES - text.length()
-              ? new StepResult.Refused(StepResult.Reason.FULL)
+              ? new StoreOperationResult.Refused(StoreOperationResult.Reason.FULL)
               : put(register, new Datum.Text(text.and(suffix.utf8())));
     };
   }

@@ -23,26 +23,26 @@ final class StepResultCodec {
 
   private StepResultCodec() {}
 
-  static Bytes encode(StepResult answer) {
+  static Bytes encode(StoreOperationResult answer) {
     WireWriter writer = new WireWriter(32).octet(VERSION);
     write(answer, writer);
     return writer.toBytes();
   }
 
-  private static void write(StepResult answer, WireWriter writer) {
+  private static void write(StoreOperationResult answer, WireWriter writer) {
     switch (answer) {
-      case StepResult.Done _ -> writer.octet(DONE);
-      case StepResult.Found(Datum datum) -> datum.write(writer.octet(FOUND));
-      case StepResult.Bool(boolean value) -> writer.octet(value ? TRUE : FALSE);
-      case StepResult.Items(List<Datum> items) -> {
+      case StoreOperationResult.Done _ -> writer.octet(DONE);
+      case StoreOperationResult.Found(Datum datum) -> datum.write(writer.octet(FOUND));
+      case StoreOperationResult.Bool(boolean value) -> writer.octet(value ? TRUE : FALSE);
+      case StoreOperationResult.Items(List<Datum> items) -> {
         writer.octet(ITEMS).number(items.size());
         items.forEach(item -> item.write(writer));
       }
-      case StepResult.Batch(List<StepResult> answers) -> {
+      case StoreOperationResult.Batch(List<StoreOperationResult> answers) -> {
         writer.octet(EACH).number(answers.size());
         answers.forEach(part -> write(part, writer));
       }
-      case StepResult.Refused(StepResult.Reason reason) ->
+      case StoreOperationResult.Refused(StoreOperationResult.Reason reason) ->
           writer.octet(
               switch (reason) {
                 case MALFORMED -> MALFORMED;
@@ -53,39 +53,39 @@ final class StepResultCodec {
     }
   }
 
-  static StepResult decode(Bytes bytes) throws WireFormatException {
+  static StoreOperationResult decode(Bytes bytes) throws WireFormatException {
     WireReader reader = new WireReader(bytes);
     if (reader.octet() != VERSION) {
       throw reader.malformedAt(0, "expected result format version " + VERSION);
     }
     int position = reader.position();
     int kind = reader.octet();
-    StepResult answer =
+    StoreOperationResult answer =
         kind == EACH
-            ? new StepResult.Batch(reader.list(StepResultCodec::readPart))
+            ? new StoreOperationResult.Batch(reader.list(StepResultCodec::readPart))
             : read(kind, position, reader);
     reader.end();
     return answer;
   }
 
-  private static StepResult readPart(WireReader reader) throws WireFormatException {
+  private static StoreOperationResult readPart(WireReader reader) throws WireFormatException {
     int position = reader.position();
     return read(reader.octet(), position, reader);
   }
 
-  /// Reads an answer other than [StepResult.Batch].
-  private static StepResult read(int kind, int position, WireReader reader)
+  /// Reads an answer other than [StoreOperationResult.Batch].
+  private static StoreOperationResult read(int kind, int position, WireReader reader)
       throws WireFormatException {
     return switch (kind) {
-      case DONE -> new StepResult.Done();
-      case FOUND -> new StepResult.Found(Datum.read(reader));
-      case TRUE -> new StepResult.Bool(true);
-      case FALSE -> new StepResult.Bool(false);
-      case ITEMS -> new StepResult.Items(reader.list(Datum::read));
-      case MALFORMED -> new StepResult.Refused(StepResult.Reason.MALFORMED);
-      case NOT_A_QUERY -> new StepResult.Refused(StepResult.Reason.NOT_A_QUERY);
-      case NOT_A_TEXT -> new StepResult.Refused(StepResult.Reason.NOT_A_TEXT);
-      case FULL -> new StepResult.Refused(StepResult.Reason.FULL);
+      case DONE -> new StoreOperationResult.Done();
+      case FOUND -> new StoreOperationResult.Found(Datum.read(reader));
+      case TRUE -> new StoreOperationResult.Bool(true);
+      case FALSE -> new StoreOperationResult.Bool(false);
+      case ITEMS -> new StoreOperationResult.Items(reader.list(Datum::read));
+      case MALFORMED -> new StoreOperationResult.Refused(StoreOperationResult.Reason.MALFORMED);
+      case NOT_A_QUERY -> new StoreOperationResult.Refused(StoreOperationResult.Reason.NOT_A_QUERY);
+      case NOT_A_TEXT -> new StoreOperationResult.Refused(StoreOperationResult.Reason.NOT_A_TEXT);
+      case FULL -> new StoreOperationResult.Refused(StoreOperationResult.Reason.FULL);
       default -> throw reader.malformedAt(position, "unknown result type");
     };
   }

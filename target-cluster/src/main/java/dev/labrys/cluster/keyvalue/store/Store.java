@@ -12,8 +12,9 @@ import java.util.function.Function;
 
 /// The state machine for workloads: named registers, lists, counters, sets, queues and locks.
 ///
-/// It takes steps encoded by [StoreOperation#toBytes] and returns results for [StepResult#of]. A
-/// [Query] may also be sent as a command, which orders it among the commands.
+/// It takes steps encoded by [StoreOperation#toBytes] and returns results for
+/// [StoreOperationResult#of]. A [Query] may also be sent as a command, which orders it among the
+/// commands.
 public final class Store implements StateMachine {
   private static final int VERSION = 1;
 
@@ -36,26 +37,26 @@ public final class Store implements StateMachine {
         step ->
             step instanceof Query read
                 ? evaluate(read)
-                : new StepResult.Refused(StepResult.Reason.NOT_A_QUERY));
+                : new StoreOperationResult.Refused(StoreOperationResult.Reason.NOT_A_QUERY));
   }
 
-  private static Bytes respond(Bytes step, Function<StoreOperation, StepResult> action) {
+  private static Bytes respond(Bytes step, Function<StoreOperation, StoreOperationResult> action) {
     try {
       return action.apply(StoreOperation.of(step)).toBytes();
     } catch (WireFormatException e) {
-      return new StepResult.Refused(StepResult.Reason.MALFORMED).toBytes();
+      return new StoreOperationResult.Refused(StoreOperationResult.Reason.MALFORMED).toBytes();
     }
   }
 
   /// Executes a step directly.
-  public StepResult perform(StoreOperation step) {
+  public StoreOperationResult perform(StoreOperation step) {
     return switch (step) {
       case Command command -> execute(command);
       case Query query -> evaluate(query);
     };
   }
 
-  private StepResult execute(Command command) {
+  private StoreOperationResult execute(Command command) {
     return switch (command) {
       case Command.Put(String register, Datum value) -> registers.put(register, value);
       case Command.Append(String register, Datum.Text suffix) -> registers.append(register, suffix);
@@ -64,49 +65,51 @@ public final class Store implements StateMachine {
           registers.compareAndSet(cas.register(), cas.expected(), cas.replacement());
       case Command.AppendItem(String list, Datum item) -> appendItem(list, item);
       case Command.Add(String counter, long delta) -> counters.add(counter, delta);
-      case Command.Insert(String set, Datum element) -> new StepResult.Bool(sets.add(set, element));
+      case Command.Insert(String set, Datum element) ->
+          new StoreOperationResult.Bool(sets.add(set, element));
       case Command.Enqueue(String queue, Datum element) -> enqueue(queue, element);
       case Command.Dequeue(String queue) -> dequeue(queue);
       case Command.Acquire(String lock, String owner) -> locks.acquire(lock, owner);
       case Command.Release(String lock, String owner) -> locks.release(lock, owner);
       case Command.All(List<StoreOperation> steps) ->
-          new StepResult.Batch(steps.stream().map(this::perform).toList());
+          new StoreOperationResult.Batch(steps.stream().map(this::perform).toList());
     };
   }
 
-  private StepResult appendItem(String list, Datum item) {
+  private StoreOperationResult appendItem(String list, Datum item) {
     int index = lists.named(list).size();
     lists.add(list, item);
-    return new StepResult.Found(Datum.of(index));
+    return new StoreOperationResult.Found(Datum.of(index));
   }
 
-  private StepResult enqueue(String queue, Datum element) {
+  private StoreOperationResult enqueue(String queue, Datum element) {
     queues.add(queue, element);
-    return new StepResult.Done();
+    return new StoreOperationResult.Done();
   }
 
-  private StepResult dequeue(String queue) {
+  private StoreOperationResult dequeue(String queue) {
     Datum dequeued = queues.named(queue).pollFirst();
     queues.removed(queue);
-    return new StepResult.Found(dequeued == null ? Datum.nothing() : dequeued);
+    return new StoreOperationResult.Found(dequeued == null ? Datum.nothing() : dequeued);
   }
 
-  private StepResult evaluate(Query query) {
+  private StoreOperationResult evaluate(Query query) {
     return switch (query) {
-      case Query.Get(String register) -> new StepResult.Found(registers.value(register));
-      case Query.ReadList(String list) -> new StepResult.Items(lists.named(list));
+      case Query.Get(String register) -> new StoreOperationResult.Found(registers.value(register));
+      case Query.ReadList(String list) -> new StoreOperationResult.Items(lists.named(list));
       case Query.ItemAt(String list, long index) -> itemAt(lists.named(list), index);
       case Query.ReadCounter(String counter) ->
-          new StepResult.Found(Datum.of(counters.total(counter)));
-      case Query.Elements(String set) -> new StepResult.Items(List.copyOf(sets.named(set)));
+          new StoreOperationResult.Found(Datum.of(counters.total(counter)));
+      case Query.Elements(String set) ->
+          new StoreOperationResult.Items(List.copyOf(sets.named(set)));
       case Query.All(List<Query> queries) ->
-          new StepResult.Batch(queries.stream().map(this::evaluate).toList());
+          new StoreOperationResult.Batch(queries.stream().map(this::evaluate).toList());
     };
   }
 
-  private static StepResult itemAt(List<Datum> items, long index) {
+  private static StoreOperationResult itemAt(List<Datum> items, long index) {
     boolean isInRange = index >= 0 && index < items.size();
-    return new StepResult.Found(isInRange ? items.get((int) index) : Datum.nothing());
+    return new StoreOperationResult.Found(isInRange ? items.get((int) index) : Datum.nothing());
   }
 
   @Override

@@ -6,15 +6,15 @@ import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 /// An atomic operation of the store.
 public sealed interface StoreOperation permits Command, Query {
 
-  /// Encodes this step for a [Store].
+  /// Encodes this operation for a [Store].
   default Bytes toBytes() {
-    return StepCodec.encode(this);
+    return StoreOperationCodec.encode(this);
   }
 
-  /// Decodes a step.
+  /// Decodes an operation.
   ///
   /// @throws WireFormatException if `bytes` is malformed
   static StoreOperation of(Bytes bytes) throws WireFormatException {
-    return StepCodec.decode(bytes);
+    return StoreOperationCodec.decode(bytes);
   }
 }

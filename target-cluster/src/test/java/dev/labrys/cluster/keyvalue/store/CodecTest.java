@@ -58,24 +58,30 @@ final class CodecTest {
 
   private static Stream<Arguments> everyAnswer() {
     return Stream.of(
-        Arguments.of(new StepResult.Done(), "01 01"),
-        Arguments.of(new StepResult.Found(Datum.of("a")), "01 02 02 0161"),
-        Arguments.of(new StepResult.Bool(true), "01 03"),
-        Arguments.of(new StepResult.Bool(false), "01 04"),
+        Arguments.of(new StoreOperationResult.Done(), "01 01"),
+        Arguments.of(new StoreOperationResult.Found(Datum.of("a")), "01 02 02 0161"),
+        Arguments.of(new StoreOperationResult.Bool(true), "01 03"),
+        Arguments.of(new StoreOperationResult.Bool(false), "01 04"),
         Arguments.of(
-            new StepResult.Items(List.of(Datum.of(1), Datum.nothing())), "01 05 02 01 02 00"),
-        Arguments.of(new StepResult.Batch(List.of(new StepResult.Done())), "01 06 01 01"),
-        Arguments.of(new StepResult.Refused(StepResult.Reason.MALFORMED), "01 10"),
-        Arguments.of(new StepResult.Refused(StepResult.Reason.NOT_A_QUERY), "01 11"),
-        Arguments.of(new StepResult.Refused(StepResult.Reason.NOT_A_TEXT), "01 12"),
-        Arguments.of(new StepResult.Refused(StepResult.Reason.FULL), "01 13"));
+            new StoreOperationResult.Items(List.of(Datum.of(1), Datum.nothing())),
+            "01 05 02 01 02 00"),
+        Arguments.of(
+            new StoreOperationResult.Batch(List.of(new StoreOperationResult.Done())),
+            "01 06 01 01"),
+        Arguments.of(
+            new StoreOperationResult.Refused(StoreOperationResult.Reason.MALFORMED), "01 10"),
+        Arguments.of(
+            new StoreOperationResult.Refused(StoreOperationResult.Reason.NOT_A_QUERY), "01 11"),
+        Arguments.of(
+            new StoreOperationResult.Refused(StoreOperationResult.Reason.NOT_A_TEXT), "01 12"),
+        Arguments.of(new StoreOperationResult.Refused(StoreOperationResult.Reason.FULL), "01 13"));
   }
 
   @ParameterizedTest
   @MethodSource("everyAnswer")
-  void answerFormatIsStable(StepResult answer, String hex) throws WireFormatException {
+  void answerFormatIsStable(StoreOperationResult answer, String hex) throws WireFormatException {
     assertThat(answer.toBytes()).isEqualTo(bytes(hex));
-    assertThat(StepResult.of(bytes(hex))).isEqualTo(answer);
+    assertThat(StoreOperationResult.of(bytes(hex))).isEqualTo(answer);
   }
 
   @Test
@@ -84,10 +90,10 @@ final class CodecTest {
 
     for (int run = 0; run < RUNS; run++) {
       StoreOperation step = samples.step();
-      StepResult answer = samples.answer();
+      StoreOperationResult answer = samples.answer();
 
       assertThat(StoreOperation.of(step.toBytes())).isEqualTo(step);
-      assertThat(StepResult.of(answer.toBytes())).isEqualTo(answer);
+      assertThat(StoreOperationResult.of(answer.toBytes())).isEqualTo(answer);
     }
   }
 
@@ -113,9 +119,13 @@ final class CodecTest {
     int refused = 0;
     for (int run = 2; run < RUNS; run++) {
       Bytes step = samples.step().toBytes();
-      StepResult answer = StepResult.of(store.apply(run, damaged(random, step)));
-      StepResult.of(store.query(damaged(random, step)));
-      refused += answer.equals(new StepResult.Refused(StepResult.Reason.MALFORMED)) ? 1 : 0;
+      StoreOperationResult answer =
+          StoreOperationResult.of(store.apply(run, damaged(random, step)));
+      StoreOperationResult.of(store.query(damaged(random, step)));
+      refused +=
+          answer.equals(new StoreOperationResult.Refused(StoreOperationResult.Reason.MALFORMED))
+              ? 1
+              : 0;
     }
 
     assertThat(refused).isBetween(RUNS / 10, 9 * RUNS / 10);

@@ -58,20 +58,21 @@ final class StepSamples {
     };
   }
 
-  StepResult answer() {
+  StoreOperationResult answer() {
     return switch (random.nextInt(8)) {
-      case 0 -> new StepResult.Batch(several(this::simpleAnswer));
+      case 0 -> new StoreOperationResult.Batch(several(this::simpleAnswer));
       default -> simpleAnswer();
     };
   }
 
-  private StepResult simpleAnswer() {
+  private StoreOperationResult simpleAnswer() {
     return switch (random.nextInt(5)) {
-      case 0 -> new StepResult.Done();
-      case 1 -> new StepResult.Found(datum());
-      case 2 -> new StepResult.Bool(random.nextBoolean());
-      case 3 -> new StepResult.Items(several(this::datum));
-      default -> new StepResult.Refused(pick(List.of(StepResult.Reason.values())));
+      case 0 -> new StoreOperationResult.Done();
+      case 1 -> new StoreOperationResult.Found(datum());
+      case 2 -> new StoreOperationResult.Bool(random.nextBoolean());
+      case 3 -> new StoreOperationResult.Items(several(this::datum));
+      default ->
+          new StoreOperationResult.Refused(pick(List.of(StoreOperationResult.Reason.values())));
     };
   }
 

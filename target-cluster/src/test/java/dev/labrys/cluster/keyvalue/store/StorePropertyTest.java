@@ -21,7 +21,7 @@ final class StorePropertyTest {
       for (int i = 1; i <= STEPS; i++) {
         StoreOperation step = samples.step();
 
-        StepResult answer = StepResult.of(store.apply(i, step.toBytes()));
+        StoreOperationResult answer = StoreOperationResult.of(store.apply(i, step.toBytes()));
 
         assertThat(answer).as("seed %d, step %d: %s", run, i, step).isEqualTo(plain.perform(step));
       }

@@ -9,40 +9,42 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class StoreTest {
-  private static final StepResult DONE = new StepResult.Done();
-  private static final StepResult YES = new StepResult.Bool(true);
-  private static final StepResult NO = new StepResult.Bool(false);
-  private static final StepResult NOTHING = new StepResult.Found(Datum.nothing());
-  private static final StepResult FULL = new StepResult.Refused(StepResult.Reason.FULL);
+  private static final StoreOperationResult DONE = new StoreOperationResult.Done();
+  private static final StoreOperationResult YES = new StoreOperationResult.Bool(true);
+  private static final StoreOperationResult NO = new StoreOperationResult.Bool(false);
+  private static final StoreOperationResult NOTHING =
+      new StoreOperationResult.Found(Datum.nothing());
+  private static final StoreOperationResult FULL =
+      new StoreOperationResult.Refused(StoreOperationResult.Reason.FULL);
 
   private final Store store = new Store();
 
-  private StepResult apply(Command command) {
+  private StoreOperationResult apply(Command command) {
     return apply(store, command);
   }
 
-  private static StepResult apply(Store store, Command command) {
+  private static StoreOperationResult apply(Store store, Command command) {
     return answer(store.apply(1, command.toBytes()));
   }
 
-  private StepResult ask(Query query) {
+  private StoreOperationResult ask(Query query) {
     return answer(store.query(query.toBytes()));
   }
 
-  private static StepResult answer(Bytes bytes) {
+  private static StoreOperationResult answer(Bytes bytes) {
     try {
-      return StepResult.of(bytes);
+      return StoreOperationResult.of(bytes);
     } catch (WireFormatException malformed) {
       throw new AssertionError(malformed);
     }
   }
 
-  private static StepResult found(long number) {
-    return new StepResult.Found(Datum.of(number));
+  private static StoreOperationResult found(long number) {
+    return new StoreOperationResult.Found(Datum.of(number));
   }
 
-  private static StepResult found(String text) {
-    return new StepResult.Found(Datum.of(text));
+  private static StoreOperationResult found(String text) {
+    return new StoreOperationResult.Found(Datum.of(text));
   }
 
   @Test
@@ -83,7 +85,7 @@ final class StoreTest {
     apply(new Command.Put("x", Datum.of(7)));
 
     assertThat(apply(new Command.Append("x", Datum.of("a"))))
-        .isEqualTo(new StepResult.Refused(StepResult.Reason.NOT_A_TEXT));
+        .isEqualTo(new StoreOperationResult.Refused(StoreOperationResult.Reason.NOT_A_TEXT));
     assertThat(ask(new Query.Get("x"))).isEqualTo(found(7));
   }
 
@@ -105,11 +107,11 @@ final class StoreTest {
     assertThat(apply(new Command.AppendItem("m", Datum.of(6)))).isEqualTo(found(0));
 
     assertThat(ask(new Query.ReadList("l")))
-        .isEqualTo(new StepResult.Items(List.of(Datum.of(5), Datum.of("b"))));
+        .isEqualTo(new StoreOperationResult.Items(List.of(Datum.of(5), Datum.of("b"))));
     assertThat(ask(new Query.ItemAt("l", 1))).isEqualTo(found("b"));
     assertThat(ask(new Query.ItemAt("l", 2))).isEqualTo(NOTHING);
     assertThat(ask(new Query.ItemAt("l", -1))).isEqualTo(NOTHING);
-    assertThat(ask(new Query.ReadList("n"))).isEqualTo(new StepResult.Items(List.of()));
+    assertThat(ask(new Query.ReadList("n"))).isEqualTo(new StoreOperationResult.Items(List.of()));
   }
 
   @Test
@@ -127,7 +129,7 @@ final class StoreTest {
     assertThat(apply(new Command.Insert("s", Datum.of(1)))).isEqualTo(YES);
     assertThat(apply(new Command.Insert("s", Datum.of(2)))).isEqualTo(NO);
     assertThat(ask(new Query.Elements("s")))
-        .isEqualTo(new StepResult.Items(List.of(Datum.of(2), Datum.of(1))));
+        .isEqualTo(new StoreOperationResult.Items(List.of(Datum.of(2), Datum.of(1))));
   }
 
   @Test
@@ -165,7 +167,8 @@ final class StoreTest {
     assertThat(ask(new Query.Get("x"))).isEqualTo(found(1));
     assertThat(ask(new Query.ItemAt("x", 0))).isEqualTo(found(2));
     assertThat(ask(new Query.ReadCounter("x"))).isEqualTo(found(3));
-    assertThat(ask(new Query.Elements("x"))).isEqualTo(new StepResult.Items(List.of(Datum.of(4))));
+    assertThat(ask(new Query.Elements("x")))
+        .isEqualTo(new StoreOperationResult.Items(List.of(Datum.of(4))));
     assertThat(apply(new Command.Dequeue("x"))).isEqualTo(found(5));
   }
 
@@ -183,13 +186,13 @@ final class StoreTest {
 
     assertThat(apply(transaction))
         .isEqualTo(
-            new StepResult.Batch(
+            new StoreOperationResult.Batch(
                 List.of(
-                    new StepResult.Items(List.of()),
+                    new StoreOperationResult.Items(List.of()),
                     found(0),
-                    new StepResult.Items(List.of(Datum.of(7))),
+                    new StoreOperationResult.Items(List.of(Datum.of(7))),
                     DONE,
-                    new StepResult.Refused(StepResult.Reason.NOT_A_TEXT),
+                    new StoreOperationResult.Refused(StoreOperationResult.Reason.NOT_A_TEXT),
                     found(8))));
   }
 
@@ -204,21 +207,23 @@ final class StoreTest {
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new Command.All(List.of(steps)))
         .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> new StepResult.Batch(List.of(new StepResult.Batch(List.of()))))
+    assertThatThrownBy(() ->
+            new StoreOperationResult.Batch(List.of(new StoreOperationResult.Batch(List.of()))))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
   void rejectsCommandAsQuery() {
     assertThat(answer(store.query(new Command.Add("x", 1).toBytes())))
-        .isEqualTo(new StepResult.Refused(StepResult.Reason.NOT_A_QUERY));
+        .isEqualTo(new StoreOperationResult.Refused(StoreOperationResult.Reason.NOT_A_QUERY));
     assertThat(ask(new Query.ReadCounter("x"))).isEqualTo(found(0));
     assertThat(answer(store.apply(1, new Query.ReadCounter("x").toBytes()))).isEqualTo(found(0));
   }
 
   @Test
   void rejectsMalformedBytes() {
-    StepResult malformed = new StepResult.Refused(StepResult.Reason.MALFORMED);
+    StoreOperationResult malformed =
+        new StoreOperationResult.Refused(StoreOperationResult.Reason.MALFORMED);
 
     assertThat(answer(store.apply(1, Bytes.EMPTY))).isEqualTo(malformed);
     assertThat(answer(store.apply(1, Bytes.of("x")))).isEqualTo(malformed);

@@ -37,8 +37,8 @@ final class JavaScaffold {
       addMainClass("", "");
       addSystemFile(
           render("javac.yaml", Map.of("MAIN", mainClass)), "{build}:{labrys-sdk-jar}", mainClass);
-    } else if (Files.exists(project.get().resolve(Pom.FILE))) {
-      join(new MavenScaffold(scaffold, Pom.read(project.get())).create());
+    } else if (Files.exists(project.get().resolve(ParsedPom.FILE))) {
+      join(new MavenScaffold(scaffold, ParsedPom.read(project.get())).create());
     } else {
       join(new GradleScaffold(scaffold, project.get()).create());
     }

@@ -46,7 +46,7 @@ enum Language {
         switch (this) {
           case GO -> List.of("go.mod", "go.work");
           case RUST -> List.of("Cargo.toml");
-          case JAVA -> List.of(Pom.FILE, "settings.gradle", "settings.gradle.kts");
+          case JAVA -> List.of(ParsedPom.FILE, "settings.gradle", "settings.gradle.kts");
           case PYTHON -> List.of("pyproject.toml", "setup.py");
           case C -> List.of();
         };

@@ -28,18 +28,18 @@ final class MavenScaffold {
           + " self::suiteXmlFiles]";
 
   private final Scaffold scaffold;
-  private final Pom pom;
+  private final ParsedPom pom;
 
   /// The POM, followed by those that aggregate it.
-  private final List<Pom> ancestry = new ArrayList<>();
+  private final List<ParsedPom> ancestry = new ArrayList<>();
 
-  MavenScaffold(Scaffold scaffold, Pom pom) throws IOException {
+  MavenScaffold(Scaffold scaffold, ParsedPom pom) throws IOException {
     this.scaffold = scaffold;
     this.pom = pom;
     for (Path directory : Language.enclosing(pom.directory())) {
-      if (Files.exists(directory.resolve(Pom.FILE))) {
-        Pom outer = Pom.read(directory);
-        if (outer.reactor().stream().map(Pom::directory).anyMatch(pom.directory()::equals)) {
+      if (Files.exists(directory.resolve(ParsedPom.FILE))) {
+        ParsedPom outer = ParsedPom.read(directory);
+        if (outer.reactor().stream().map(ParsedPom::directory).anyMatch(pom.directory()::equals)) {
           ancestry.add(outer);
         }
       }
@@ -71,7 +71,7 @@ final class MavenScaffold {
 
   private JavaScaffold.Build addModule() throws IOException {
     StringBuilder dependencies = new StringBuilder();
-    for (Pom module : pom.reactor()) {
+    for (ParsedPom module : pom.reactor()) {
       if (List.of("jar", "bundle").contains(module.packaging())) {
         dependencies.append(dependencyOn(module));
       }
@@ -79,14 +79,14 @@ final class MavenScaffold {
     dependencies.append(render("sdk.xml", Map.of()));
     dependencies.append(dependency("org.junit.jupiter", "junit-jupiter", "5.13.4"));
     scaffold.add(
-        Pom.FILE,
+        ParsedPom.FILE,
         render(
             "module.xml",
             Map.of(
                 "GROUP", pom.coordinate("groupId"),
                 "ARTIFACT", pom.coordinate("artifactId"),
                 "VERSION", pom.coordinate("version"),
-                "PARENT", scaffold.relative(pom.directory().resolve(Pom.FILE)),
+                "PARENT", scaffold.relative(pom.directory().resolve(ParsedPom.FILE)),
                 "JAVA", javaLevel(),
                 "DEPENDENCIES", dependencies.toString(),
                 "ENFORCER_VERSION", pluginVersion("maven-enforcer-plugin", "3.6.3"))));
@@ -97,7 +97,7 @@ final class MavenScaffold {
     return build(scaffold.directory(), JavaScaffold.JUPITER);
   }
 
-  private String dependencyOn(Pom module) throws IOException {
+  private String dependencyOn(ParsedPom module) throws IOException {
     String artifact = module.coordinate("artifactId");
     String version = module.coordinate("version");
     if (version.equals(pom.coordinate("version"))) {
@@ -197,7 +197,7 @@ final class MavenScaffold {
   private void printProfile(String profile) {
     scaffold.note(
         "Add this to the <profiles> of %s:\n\n%s"
-            .formatted(scaffold.displayed(pom.directory().resolve(Pom.FILE)), profile));
+            .formatted(scaffold.displayed(pom.directory().resolve(ParsedPom.FILE)), profile));
   }
 
   private String directory() {

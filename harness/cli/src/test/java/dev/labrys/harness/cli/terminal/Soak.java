@@ -144,7 +144,7 @@ public final class Soak {
 
   /// Returns the options of a fault that have no default.
   private static String option(FaultKind kind) {
-    return kind == FaultKind.CUT ? ",links=n1<>n2" : "";
+    return kind == FaultKind.CUT || kind == FaultKind.FLAP ? ",links=n1<>n2" : "";
   }
 
   private String end(int exitCode, boolean isKilled) throws IOException {

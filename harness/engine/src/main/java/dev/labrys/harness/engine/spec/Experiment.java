@@ -67,6 +67,7 @@ public record Experiment(
       settings = settings.without(TestSetting.RECOVERY).withDefaults();
     }
 
+    /// Creates a load whose other settings have their defaults.
     public Load(
         String workload,
         int clients,
@@ -82,6 +83,11 @@ public record Experiment(
               .with(TestSetting.TIME, time)
               .with(TestSetting.CLIENT_TIMEOUT, timeout)
               .with(TestSetting.ROUTE, routing));
+    }
+
+    /// Returns a copy with another value of one setting.
+    public <T> Load with(TestSetting<T> setting, T value) {
+      return new Load(settings.with(setting, value));
     }
 
     public String workload() {

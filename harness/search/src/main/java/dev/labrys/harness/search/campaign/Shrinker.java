@@ -11,6 +11,7 @@ import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.Experiment.Load;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.report.Seconds;
+import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.nemesis.Plan;
 import dev.labrys.nemesis.TimedFault;
@@ -429,10 +430,7 @@ public final class Shrinker {
   }
 
   private Experiment withLength(Duration time) {
-    Load load = best.load();
-    return with(
-        new Load(
-            load.workload(), load.clients(), load.rate(), time, load.timeout(), load.routing()));
+    return with(best.load().with(TestSetting.TIME, time));
   }
 
   private boolean isTimed() {
@@ -547,17 +545,15 @@ public final class Shrinker {
     boolean isSmaller = false;
     List<UnaryOperator<Load>> loads =
         List.of(
-            load -> with(load, load.workload(), Math.max(1, load.clients() / 2), load.rate()),
-            load -> with(load, load.workload(), Math.max(1, load.clients() - 1), load.rate()),
+            load -> load.with(TestSetting.CLIENTS, Math.max(1, load.clients() / 2)),
+            load -> load.with(TestSetting.CLIENTS, Math.max(1, load.clients() - 1)),
             load ->
-                with(
-                    load,
-                    load.workload(),
-                    load.clients(),
+                load.with(
+                    TestSetting.RATE,
                     Math.max(Math.ceil(load.rate() / 2), Math.min(load.rate(), MIN_RATE))),
             load ->
                 best.cluster().operations().supports("register")
-                    ? with(load, "register:keys=1", load.clients(), load.rate())
+                    ? load.with(TestSetting.WORKLOAD, "register:keys=1")
                     : load);
     for (UnaryOperator<Load> reduction : loads) {
       while (attempt(with(reduction.apply(best.load())))) {
@@ -577,10 +573,6 @@ public final class Shrinker {
       }
     }
     return isSmaller;
-  }
-
-  private static Load with(Load load, String workload, int clients, double rate) {
-    return new Load(workload, clients, rate, load.time(), load.timeout(), load.routing());
   }
 
   private Experiment with(Load load) {

@@ -69,7 +69,7 @@ final class Adversarial {
 
   private Adversarial() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     double start = draw.chance(85) ? run.cluster().profile().warmUp : 0;
     double end = start + draw.any(6, 10, 20);
@@ -86,7 +86,7 @@ final class Adversarial {
     return run.intense(steps, start, end);
   }
 
-  private static Experiment drawDivergence(ScenarioBuilder run) {
+  private static Experiment drawDivergence(ScenarioRunBuilder run) {
     Fault adversary = ADVERSARY.on(ALL).with(ELECTION_TIMEOUT, run.draw().duration(1));
     Fault mostly = adversary.with(CHANCE, Percentage.of(80));
     List<Fault> faults =
@@ -113,7 +113,7 @@ final class Adversarial {
         20);
   }
 
-  private static Experiment drawPendingWrites(ScenarioBuilder run) {
+  private static Experiment drawPendingWrites(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     double end = draw.any(7, 10);
     List<Step> steps =
@@ -151,11 +151,11 @@ final class Adversarial {
   }
 
   /// Draws the steps that start some of these tactics; none if the cluster allows none.
-  static List<Step> tactics(ScenarioBuilder run, Tactic.Kind... kinds) {
+  static List<Step> tactics(ScenarioRunBuilder run, Tactic.Kind... kinds) {
     return faults(run, kinds).stream().map(ScenarioSteps::begin).toList();
   }
 
-  static List<Fault> faults(ScenarioBuilder run, Tactic.Kind... kinds) {
+  static List<Fault> faults(ScenarioRunBuilder run, Tactic.Kind... kinds) {
     RandomDraw draw = run.draw();
     return Stream.of(kinds)
         .filter(tactic -> tactic != Tactic.Kind.HANDOVERS || run.cluster().allows(TRANSFER.on(ONE)))

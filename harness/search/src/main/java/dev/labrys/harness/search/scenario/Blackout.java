@@ -26,7 +26,7 @@ final class Blackout {
 
   private Blackout() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     FaultKind kind =
         draw.chance(50) && run.cluster().allows(POWER_LOSS.on(ALL)) ? POWER_LOSS : KILL;

@@ -23,7 +23,7 @@ final class ColdStart {
 
   private ColdStart() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     long until = run.draw().nanos(run.timing().phaseLength());
     List<Step> steps = new ArrayList<>(run.mix().repeating(until));
     // There may be no leader to depose until the other faults have ended.

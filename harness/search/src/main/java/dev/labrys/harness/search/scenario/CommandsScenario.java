@@ -31,7 +31,7 @@ final class CommandsScenario {
 
   private CommandsScenario() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     long until = draw.nanos(run.end());
     List<Runbook.Declaration> families = new ArrayList<>(run.cluster().commands());

@@ -64,7 +64,7 @@ final class CrashPointScenarios {
 
   private CrashPointScenarios() {}
 
-  private static Experiment firstStart(ScenarioBuilder run) {
+  private static Experiment firstStart(ScenarioRunBuilder run) {
     double end = run.cluster().nodes() == 1 ? 1 : 2;
     List<Step> crashes =
         run.cluster().plan().nodeNames().stream()
@@ -76,7 +76,7 @@ final class CrashPointScenarios {
     return withFailover(run, List.of(batch(crashes)), end);
   }
 
-  private static Experiment maintenance(ScenarioBuilder run) {
+  private static Experiment maintenance(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     if (run.cluster().nodes() > 2 && run.cluster().allows(REMOVE.on(ONE)) && draw.chance(25)) {
       return membership(run);
@@ -102,7 +102,7 @@ final class CrashPointScenarios {
     return withFailover(run, steps, start + rounds * length);
   }
 
-  private static Experiment membership(ScenarioBuilder run) {
+  private static Experiment membership(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     List<NodeId> nodes = run.steps().shuffledNodes();
     Target leaving = Target.of(nodes.subList(0, 1));
@@ -121,7 +121,7 @@ final class CrashPointScenarios {
   }
 
   /// Ends with a failover, so that the cluster depends on the nodes that have recovered.
-  private static Experiment withFailover(ScenarioBuilder run, List<Step> steps, double end) {
+  private static Experiment withFailover(ScenarioRunBuilder run, List<Step> steps, double end) {
     List<Step> all = new ArrayList<>(steps);
     // The search for a leader would wait until a stalled disk has completed its sync.
     Target target = run.cluster().nodes() == 1 ? ALL : LEADER;
@@ -136,7 +136,7 @@ final class CrashPointScenarios {
     return run.healed(all, end + 2);
   }
 
-  private static List<Step> activities(ScenarioBuilder run) {
+  private static List<Step> activities(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     DrawnCluster cluster = run.cluster();
     List<Step> snapshot =
@@ -164,7 +164,7 @@ final class CrashPointScenarios {
     return activities;
   }
 
-  private static Fault crash(ScenarioBuilder run, Target target, int points) {
+  private static Fault crash(ScenarioRunBuilder run, Target target, int points) {
     Fault kill =
         CRASH_POINT.on(target).with(FaultOption.NUMBER, 1 + run.draw().random().nextInt(points));
     return run.draw()

@@ -41,7 +41,7 @@ final class DamagedFile {
 
   private DamagedFile() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     DrawnCluster cluster = run.cluster();
     // Any two nodes may be most of one group.

@@ -35,7 +35,7 @@ final class ElectionStormScenario {
 
   private ElectionStormScenario() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     double end = run.cluster().profile().simulatesServers() ? draw.any(5, 10) : draw.any(10, 20);
     List<Step> steps = new ArrayList<>();

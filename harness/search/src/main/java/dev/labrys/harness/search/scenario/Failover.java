@@ -18,7 +18,7 @@ final class Failover {
 
   private Failover() {}
 
-  static List<Step> steps(ScenarioBuilder run, ScenarioBuilder.Phase phase) {
+  static List<Step> steps(ScenarioRunBuilder run, ScenarioRunBuilder.Phase phase) {
     List<Step> steps = new ArrayList<>();
     run.steps().occasionalSlowNetwork(phase.length()).ifPresent(steps::add);
     steps.add(run.steps().failover().until(phase.endNanos(), run.draw().shortRange(0.1, 1.5)));

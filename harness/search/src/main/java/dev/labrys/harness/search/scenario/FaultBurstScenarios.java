@@ -53,7 +53,7 @@ final class FaultBurstScenarios {
 
   private FaultBurstScenarios() {}
 
-  private static Experiment draw(ScenarioBuilder run, List<Step> bursts) {
+  private static Experiment draw(ScenarioRunBuilder run, List<Step> bursts) {
     List<Step> steps = new ArrayList<>(bursts);
     if (run.draw().chance(50)) {
       steps.addAll(run.mix().repeating(run.draw().nanos(run.end())));
@@ -67,7 +67,7 @@ final class FaultBurstScenarios {
   }
 
   /// Draws steps that wait for situations until `end`, and failovers that bring those about.
-  static List<Step> inSituations(ScenarioBuilder run, double end) {
+  static List<Step> inSituations(ScenarioRunBuilder run, double end) {
     RandomDraw draw = run.draw();
     List<Step> steps =
         new ArrayList<>(
@@ -125,12 +125,12 @@ final class FaultBurstScenarios {
     };
   }
 
-  private static Step repeated(ScenarioBuilder run, Condition condition, double end) {
+  private static Step repeated(ScenarioRunBuilder run, Condition condition, double end) {
     return burst(run).when(condition).until(run.draw().nanos(end), run.draw().range(0.3, 3));
   }
 
   /// Draws the faults of one burst, for a step that waits for a situation.
-  static Step burst(ScenarioBuilder run) {
+  static Step burst(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     List<Step> faults = new ArrayList<>(List.of(fault(run)));
     for (int more = draw.random().nextInt(3); more > 0; more--) {
@@ -139,7 +139,7 @@ final class FaultBurstScenarios {
     return batch(faults);
   }
 
-  private static Step fault(ScenarioBuilder run) {
+  private static Step fault(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     Target target = draw.any(ACTOR, ACTOR, PEER);
     Fault.Direction direction = draw.any(INBOUND, OUTBOUND);

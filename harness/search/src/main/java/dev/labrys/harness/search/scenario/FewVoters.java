@@ -36,7 +36,7 @@ final class FewVoters {
 
   private FewVoters() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     double end = 15;
     boolean isSole = run.cluster().nodes() <= 3 || draw.chance(40);
@@ -63,7 +63,7 @@ final class FewVoters {
 
   /// Draws a run that goes from two voters to one and back. Each of these changes needs both nodes,
   /// but leaves one to decide alone.
-  private static Experiment drawPair(ScenarioBuilder run, FaultKind kind) {
+  private static Experiment drawPair(ScenarioRunBuilder run, FaultKind kind) {
     RandomDraw draw = run.draw();
     double end = 12;
     List<Step> changes = new ArrayList<>(Adversarial.tactics(run, Tactic.Kind.LOST_CHANGES));

@@ -47,7 +47,7 @@ final class IdleClientsScenario {
 
   private IdleClientsScenario() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     double start = draw.between(1.7, HEALED - ScenarioSteps.MAX_FAILOVER);
     double end = HEALED + 1.3 * run.timing().recoveryNanos() / draw.nanos(1);
@@ -87,7 +87,7 @@ final class IdleClientsScenario {
 
   /// Draws an adversary, or a fault and a failover as the last requests arrive, or a quick restart
   /// after them.
-  private static List<Step> faults(ScenarioBuilder run, double start) {
+  private static List<Step> faults(ScenarioRunBuilder run, double start) {
     RandomDraw draw = run.draw();
     if (run.cluster().runsLibrary() && run.cluster().nodes() > 2 && draw.chance(40)) {
       List<Fault> tactics = Adversarial.faults(run, Tactic.Kind.values());

@@ -57,7 +57,7 @@ final class InterruptionScenario {
 
   private InterruptionScenario() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     double start = run.cluster().profile().warmUp;
     double end = start + 6;
@@ -98,7 +98,7 @@ final class InterruptionScenario {
 
   /// Draws a burst or, more often, withholds what the stage needs next: the messages of a
   /// candidate, or a write until the leader has changed.
-  private static Step interrupt(ScenarioBuilder run, Situation stage) {
+  private static Step interrupt(ScenarioRunBuilder run, Situation stage) {
     RandomDraw draw = run.draw();
     boolean hasCandidate = stage == CHALLENGED_LEADER || stage == HANDOVER;
     Fault fault = hasCandidate ? ISOLATE.on(PEER) : DISK_STALL.on(ACTOR);

@@ -35,7 +35,7 @@ final class LaggingFollower {
 
   private LaggingFollower() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     boolean isRealTime = !run.cluster().hasVirtualTime();
     double down = isRealTime ? Math.clamp((double) MIN_REAL_DOWNTIME / draw.nanos(1), 4, 10) : 4;

@@ -64,7 +64,7 @@ final class LastingFault {
 
   /// Draws a fault of any links but those within one majority, which usually does not include the
   /// leader.
-  private static Fault links(ScenarioBuilder run) {
+  private static Fault links(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     int nodes = run.cluster().nodes();
     List<NodeId> order = Link.placeholders(nodes);
@@ -94,11 +94,11 @@ final class LastingFault {
         : possible.getFirst();
   }
 
-  private static Experiment lasting(ScenarioBuilder run, Fault fault) {
+  private static Experiment lasting(ScenarioRunBuilder run, Fault fault) {
     return run.judged(recovery -> plan(run, fault, recovery));
   }
 
-  private static Plan plan(ScenarioBuilder run, Fault fault, Duration recovery) {
+  private static Plan plan(ScenarioRunBuilder run, Fault fault, Duration recovery) {
     ClusterPlan cluster = run.cluster().plan();
     return GrayFailure.plan(
         fault,
@@ -109,7 +109,7 @@ final class LastingFault {
 
   /// The clocks jump while the followers wait for their timeouts. Earlier, the next heartbeat would
   /// restart those.
-  private static Experiment wrongClocks(ScenarioBuilder run) {
+  private static Experiment wrongClocks(ScenarioRunBuilder run) {
     Fault loss = run.cluster().possible(AvailabilityPlan.LOSSES).getFirst();
     Fault jump =
         FaultKind.CLOCK_JUMP

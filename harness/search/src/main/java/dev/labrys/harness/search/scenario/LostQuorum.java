@@ -35,7 +35,7 @@ final class LostQuorum {
 
   private LostQuorum() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
 
     double outage = draw.between(1, 2);

@@ -32,7 +32,7 @@ final class Membership {
 
   private Membership() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     long until = draw.nanos(run.end());
     List<Step> steps = new ArrayList<>();

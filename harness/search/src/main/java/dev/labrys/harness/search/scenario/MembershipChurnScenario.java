@@ -43,7 +43,7 @@ final class MembershipChurnScenario {
 
   private MembershipChurnScenario() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     if (run.cluster().nodes() > 3
         && run.cluster().runsLibrary()
@@ -78,7 +78,7 @@ final class MembershipChurnScenario {
 
   /// Draws a run in which one node comes and goes while others miss the changes, until another is
   /// lost for good. Every configuration has at least three voters, and so keeps a majority.
-  private static Experiment drawWithLostNode(ScenarioBuilder run) {
+  private static Experiment drawWithLostNode(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     double end = 10;
     List<Target> nodes =
@@ -105,7 +105,7 @@ final class MembershipChurnScenario {
   /// Draws a run in which one node is demoted or removed for good, often while it is away.
   /// Reverting the change would repair a learner that is stuck, and hide a change that is always
   /// refused.
-  private static Experiment drawWithLastingChange(ScenarioBuilder run, FaultKind kind) {
+  private static Experiment drawWithLastingChange(ScenarioRunBuilder run, FaultKind kind) {
     RandomDraw draw = run.draw();
     double end = 8;
     Target node = Target.of(List.of(run.steps().shuffledNodes().getFirst()));

@@ -17,7 +17,7 @@ final class Mixed {
 
   private Mixed() {}
 
-  static List<Step> steps(ScenarioBuilder run, ScenarioBuilder.Phase phase) {
+  static List<Step> steps(ScenarioRunBuilder run, ScenarioRunBuilder.Phase phase) {
     List<Step> steps = new ArrayList<>(run.mix().repeating(phase.endNanos()));
     run.steps().occasionalSlowNetwork(phase.length()).ifPresent(steps::add);
     double latest = Math.max(0, phase.length() - ScenarioSteps.MAX_FAILOVER);

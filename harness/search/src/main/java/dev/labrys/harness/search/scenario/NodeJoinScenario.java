@@ -33,7 +33,7 @@ final class NodeJoinScenario {
 
   private NodeJoinScenario() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     double end = 12;
     List<NodeId> nodes = run.cluster().plan().nodeNames();

@@ -16,12 +16,12 @@ final class PartialPartition {
               ScenarioRequirement.SPARE_NODE,
               ScenarioRequirement.tolerance(Tolerance.PARTIAL_PARTITIONS),
               ScenarioRequirement.anyFault(ScenarioSteps.DEPOSING),
-              ScenarioRequirement.anyFault(ScenarioBuilder.PARTIAL_PARTITIONS)),
+              ScenarioRequirement.anyFault(ScenarioRunBuilder.PARTIAL_PARTITIONS)),
           run -> run.partitioned(run.phases(phase -> steps(run, phase)), run.end()));
 
   private PartialPartition() {}
 
-  private static List<Step> steps(ScenarioBuilder run, ScenarioBuilder.Phase phase) {
+  private static List<Step> steps(ScenarioRunBuilder run, ScenarioRunBuilder.Phase phase) {
     return List.of(run.steps().failover().until(phase.endNanos(), run.draw().range(1, 5)));
   }
 }

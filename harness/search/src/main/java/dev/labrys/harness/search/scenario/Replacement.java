@@ -29,7 +29,7 @@ final class Replacement {
 
   private Replacement() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     double end = 14;
     List<NodeId> nodes = run.cluster().plan().nodeNames();

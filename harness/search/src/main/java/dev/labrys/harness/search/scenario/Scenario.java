@@ -17,7 +17,7 @@ public record Scenario(
     String description,
     Weight weight,
     List<ScenarioRequirement> needs,
-    Function<ScenarioBuilder, Experiment> draw) {
+    Function<ScenarioRunBuilder, Experiment> draw) {
 
   /// How often a scenario is drawn with each [ClusterProfile], relative to the others. Simulated
   /// servers draw a blend.

@@ -292,7 +292,7 @@ public final class ScenarioSwarm {
     ExperimentBuilder run =
         scenario
             .draw()
-            .apply(new ScenarioBuilder("hunt-" + scenario.name(), seed, draw, drawn, timing))
+            .apply(new ScenarioRunBuilder("hunt-" + scenario.name(), seed, draw, drawn, timing))
             .toBuilder()
             .with(testSettings)
             .huntContext(new HuntContext(drawnKeys, nodes.isPresent(), choices.known()));

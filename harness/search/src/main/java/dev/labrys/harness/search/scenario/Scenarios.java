@@ -18,7 +18,7 @@ public final class Scenarios {
               ScenarioRequirement.SPARE_NODE,
               cluster ->
                   ScenarioRequirement.anyFault(cluster.plan().minorityLosses()).unmetBy(cluster)),
-          ScenarioBuilder::availability);
+          ScenarioRunBuilder::availability);
 
   /// All scenarios, in the order of a real hunt's first runs. The five after the upgrades have
   /// exposed the most bugs in other testers.

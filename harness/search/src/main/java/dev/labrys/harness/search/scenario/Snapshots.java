@@ -48,7 +48,7 @@ final class Snapshots {
 
   private Snapshots() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     List<Step> steps = transfers(run);
     Fault change = draw.any(DEMOTE, REMOVE).on(ONE);
@@ -62,7 +62,7 @@ final class Snapshots {
         : run.healed(plan, END);
   }
 
-  private static List<Step> transfers(ScenarioBuilder run) {
+  private static List<Step> transfers(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     long end = draw.nanos(END);
     List<Step> steps = new ArrayList<>(Adversarial.tactics(run, Tactic.Kind.SLOW_SNAPSHOTS));

@@ -40,7 +40,7 @@ final class SoleWitnessScenario {
 
   private SoleWitnessScenario() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     List<NodeId> nodes = run.steps().shuffledNodes();
     int middle = nodes.size() / 2;
@@ -63,7 +63,7 @@ final class SoleWitnessScenario {
   }
 
   /// Draws steps in which the witness has only just caught up, from a new leader that then fails.
-  private static List<Step> rotation(ScenarioBuilder run) {
+  private static List<Step> rotation(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     Step failure =
         batch(
@@ -80,7 +80,7 @@ final class SoleWitnessScenario {
                 successor.when(Condition.of(Situation.NEW_LEADER)))));
   }
 
-  private static Fault absence(ScenarioBuilder run, List<NodeId> nodes) {
+  private static Fault absence(ScenarioRunBuilder run, List<NodeId> nodes) {
     List<Fault> faults =
         Stream.of(PAUSE, ISOLATE, KILL).map(kind -> kind.on(Target.of(nodes))).toList();
     return run.draw().anyOf(run.cluster().possible(faults));

@@ -28,7 +28,7 @@ final class StaggeredReturn {
 
   private StaggeredReturn() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     RandomDraw draw = run.draw();
     double start = run.cluster().profile().warmUp;
     FaultKind kind = draw.any(KILL, KILL, ISOLATE);

@@ -38,7 +38,7 @@ final class StaleLeader {
 
   private StaleLeader() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     List<Step> steps = run.phases(phase -> steps(run, phase));
     // The usual load of simulated binaries is too light for a read to be in flight at each fault.
     return run.cluster().profile() == ClusterProfile.BINARIES
@@ -48,7 +48,7 @@ final class StaleLeader {
         : run.withRandomEnding(steps, run.end());
   }
 
-  private static List<Step> steps(ScenarioBuilder run, ScenarioBuilder.Phase phase) {
+  private static List<Step> steps(ScenarioRunBuilder run, ScenarioRunBuilder.Phase phase) {
     RandomDraw draw = run.draw();
     double delay = draw.between(1.3, 2);
     double beforePause = draw.between(0.25, 0.6);

@@ -30,7 +30,7 @@ final class StalledLeader {
 
   private StalledLeader() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     Duration length = run.draw().duration(run.draw().between(3, 6));
     Duration recovery = Duration.ofNanos(run.timing().recoveryNanos());
     SleepStall stall = run.draw().anyOf(possible(run.cluster(), length, recovery));

@@ -24,7 +24,7 @@ final class SteadyState {
 
   private SteadyState() {}
 
-  private static Experiment draw(ScenarioBuilder run) {
+  private static Experiment draw(ScenarioRunBuilder run) {
     double start = run.cluster().profile().warmUp;
     Experiment experiment =
         run.build(

@@ -44,7 +44,7 @@ final class Upgrade {
 
   private Upgrade() {}
 
-  private static Experiment rolling(ScenarioBuilder run) {
+  private static Experiment rolling(ScenarioRunBuilder run) {
     Release target = run.cluster().plan().targetRelease().orElseThrow();
     boolean mayReturn =
         target == Release.OLDER || run.cluster().tolerances().contains(Tolerance.DOWNGRADES);
@@ -59,13 +59,14 @@ final class Upgrade {
     return duringFaults(run, changes);
   }
 
-  private static Experiment mixed(ScenarioBuilder run) {
+  private static Experiment mixed(ScenarioRunBuilder run) {
     Release target = run.cluster().plan().targetRelease().orElseThrow();
     return duringFaults(run, List.of(change(run, target, run.draw().any(ONE, MAJORITY), 0)));
   }
 
   /// Draws a step that begins shortly after the given fraction of the run.
-  private static Step change(ScenarioBuilder run, Release release, Target nodes, double fraction) {
+  private static Step change(
+      ScenarioRunBuilder run, Release release, Target nodes, double fraction) {
     return ScenarioSteps.begin(FaultKind.changingTo(release).on(nodes))
         .at(run.draw().nanos(run.end() * run.draw().between(fraction, fraction + 0.1)));
   }
@@ -73,7 +74,7 @@ final class Upgrade {
   /// Returns a run that performs the version changes during mixed faults. The changes do not wait
   /// for each other, so that slow restarts cannot push one past the end of the plan. The nemesis
   /// queues them.
-  private static Experiment duringFaults(ScenarioBuilder run, List<Step> changes) {
+  private static Experiment duringFaults(ScenarioRunBuilder run, List<Step> changes) {
     List<Step> steps = new ArrayList<>(changes);
     steps.add(Step.of(new Plan.Task.Sequence(run.phases(phase -> Mixed.steps(run, phase)))));
     return run.healed(List.of(ScenarioSteps.batch(steps)), run.end());

@@ -41,7 +41,7 @@ public record TestSetting<T>(
           "time",
           Optional.of("-t"),
           Scope.RUN,
-          ValueType.durationUpTo(Duration.ofDays(7)),
+          ValueType.positiveDurationUpTo(Duration.ofDays(7)),
           Optional.of(Duration.ofSeconds(30)),
           "Minimum duration of the workload, such as 30s or 5m.",
           "%s, or as long as the faults need");
@@ -83,11 +83,11 @@ public record TestSetting<T>(
           "client-timeout",
           Optional.empty(),
           Scope.ANY_TEST,
-          ValueType.durationUpTo(Duration.ofDays(7)),
+          ValueType.positiveDurationUpTo(Duration.ofDays(7)),
           Optional.of(Duration.ofSeconds(2)),
-          "Time to wait for a response, after which the outcome is unknown. If a server is slower,"
-              + " it grows up to two fifths of the recovery bound. In simulation, each attempt also"
-              + " ends after 1s.",
+          "Time to wait for a response, after which the outcome of a write is unknown. If a server"
+              + " is slower, it grows up to two fifths of the recovery bound. In simulation, each"
+              + " attempt also ends after 1s.",
           "%s");
 
   public static final TestSetting<Duration> RECOVERY =
@@ -95,7 +95,7 @@ public record TestSetting<T>(
           "recovery",
           Optional.empty(),
           Scope.ANY_TEST,
-          ValueType.durationUpTo(Duration.ofDays(7)),
+          ValueType.positiveDurationUpTo(Duration.ofDays(7)),
           Optional.empty(),
           "The bound within which a healthy majority must make progress.",
           "that of the system file, or else it follows from the election timeout; see"

@@ -24,7 +24,7 @@ public record ValueType<T>(
   static final ValueType<String> NAME =
       new ValueType<>("NAME", String.class, text -> text, text -> text);
 
-  static ValueType<Duration> durationUpTo(Duration max) {
+  static ValueType<Duration> positiveDurationUpTo(Duration max) {
     return new ValueType<>(
         "TIME",
         Duration.class,

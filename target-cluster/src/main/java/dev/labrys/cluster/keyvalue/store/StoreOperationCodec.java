@@ -6,8 +6,8 @@ import dev.labrys.cluster.keyvalue.wire.WireReader;
 import dev.labrys.cluster.keyvalue.wire.WireWriter;
 import java.util.List;
 
-/// Encodes steps as a version byte, a type byte and the fields.
-final class StepCodec {
+/// Encodes operations as a version byte, a type byte and the fields.
+final class StoreOperationCodec {
   private static final int VERSION = 1;
 
   private static final int PUT = 1;
@@ -30,7 +30,7 @@ final class StepCodec {
   private static final int ELEMENTS = 69;
   private static final int ALL_QUERIES = 71;
 
-  private StepCodec() {}
+  private StoreOperationCodec() {}
 
   static Bytes encode(StoreOperation step) {
     WireWriter writer = new WireWriter(32).octet(VERSION);
@@ -104,8 +104,8 @@ final class StepCodec {
     int position = reader.position();
     int kind = reader.octet();
     return switch (kind) {
-      case ALL_STEPS -> new Command.All(reader.list(StepCodec::readPart));
-      case ALL_QUERIES -> new Query.All(reader.list(StepCodec::readQuery));
+      case ALL_STEPS -> new Command.All(reader.list(StoreOperationCodec::readPart));
+      case ALL_QUERIES -> new Query.All(reader.list(StoreOperationCodec::readQuery));
       default -> read(kind, position, reader);
     };
   }
@@ -123,7 +123,7 @@ final class StepCodec {
     throw reader.malformedAt(position, "expected a query, not a command");
   }
 
-  /// Reads a step that is not compound.
+  /// Reads an operation that is not compound.
   private static StoreOperation read(int kind, int position, WireReader reader)
       throws WireFormatException {
     return switch (kind) {

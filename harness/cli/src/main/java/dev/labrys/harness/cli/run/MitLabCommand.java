@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
             + " hung, 4 if one was aborted, 3 if all were skipped, 64 if no test matches, and 69"
             + " if the tests can't be built. See docs/tutorials/labs.md.",
     footer = {"  # Run each test of part 3B 1,000 times", "  labrys lab ~/6.5840 3B --runs 1000"})
-public final class LabCommand implements Callable<Integer> {
+public final class MitLabCommand implements Callable<Integer> {
   /// The tool adds this to the exit code of a result, to distinguish it from its own failures.
   private static final int EXIT_OFFSET = 10;
 
@@ -76,7 +76,7 @@ public final class LabCommand implements Callable<Integer> {
       defaultValue = "1m")
   private Duration cpuLimit = Duration.ZERO;
 
-  public LabCommand(Terminal terminal) {
+  public MitLabCommand(Terminal terminal) {
     this.terminal = terminal;
   }
 

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// The properties of a [FaultKind], which sets them while its constants are initialized.
-final class FaultDefinition {
+final class FaultKindProperties {
   final String description;
 
   /// The default values of each option, in the order of the text form.
@@ -83,7 +83,7 @@ final class FaultDefinition {
   }
 
   /// @param description one sentence without a final period
-  FaultDefinition(String description) {
+  FaultKindProperties(String description) {
     this.description = description;
   }
 
@@ -92,63 +92,63 @@ final class FaultDefinition {
   // The array is only copied.
   @SuppressWarnings("varargs")
   @SafeVarargs
-  final <T> FaultDefinition option(FaultOption<T> option, T... values) {
+  final <T> FaultKindProperties option(FaultOption<T> option, T... values) {
     defaults.put(option, List.of(values));
     return this;
   }
 
   /// Adds the target option, and the roles from which random faults draw it. Other faults must
   /// specify their target.
-  FaultDefinition targets(Target... roles) {
+  FaultKindProperties targets(Target... roles) {
     return option(FaultOption.TARGET, roles);
   }
 
   /// Adds the direction of the target's links, and accepts individual links instead of both.
-  FaultDefinition directionOrLinks() {
+  FaultKindProperties directionOrLinks() {
     acceptsLinks = true;
     return option(FaultOption.DIRECTION, Fault.Direction.OUTBOUND);
   }
 
   /// Makes `--faults NAME` select this fault, among others.
-  FaultDefinition group(String name) {
+  FaultKindProperties group(String name) {
     group = Optional.of(name);
     return this;
   }
 
-  FaultDefinition needs(Capability capability) {
+  FaultKindProperties needs(Capability capability) {
     return needsIf(_ -> true, capability);
   }
 
-  FaultDefinition needsIf(Predicate<Fault> condition, Capability capability) {
+  FaultKindProperties needsIf(Predicate<Fault> condition, Capability capability) {
     return needsAll(when(condition, List.of(capability)));
   }
 
-  FaultDefinition needsAll(Conditional<Capability> capabilities) {
+  FaultKindProperties needsAll(Conditional<Capability> capabilities) {
     needs.add(capabilities);
     return this;
   }
 
-  FaultDefinition effects(FaultEffect... all) {
+  FaultKindProperties effects(FaultEffect... all) {
     effects.add(_ -> List.of(all));
     return this;
   }
 
-  FaultDefinition effectsFrom(Conditional<FaultEffect> byOptions) {
+  FaultKindProperties effectsFrom(Conditional<FaultEffect> byOptions) {
     effects.add(byOptions);
     return this;
   }
 
-  FaultDefinition effectIf(Predicate<Fault> condition, FaultEffect effect) {
+  FaultKindProperties effectIf(Predicate<Fault> condition, FaultEffect effect) {
     effects.add(when(condition, List.of(effect)));
     return this;
   }
 
   /// Adds a hazard that does not follow from the effects.
-  FaultDefinition hazard(Hazard hazard) {
+  FaultKindProperties hazard(Hazard hazard) {
     return hazardIf(_ -> true, hazard);
   }
 
-  FaultDefinition hazardIf(Predicate<Fault> condition, Hazard hazard) {
+  FaultKindProperties hazardIf(Predicate<Fault> condition, Hazard hazard) {
     hazards.add(when(condition, List.of(hazard)));
     return this;
   }
@@ -157,35 +157,35 @@ final class FaultDefinition {
     return fault -> condition.test(fault) ? values : List.of();
   }
 
-  FaultDefinition resolvedBy(Resolution other) {
+  FaultKindProperties resolvedBy(Resolution other) {
     resolution = other;
     return this;
   }
 
   /// Sets how a fault changes the desired state while it is in force.
-  FaultDefinition state(BiConsumer<Fault, DesiredState.Builder> change) {
+  FaultKindProperties state(BiConsumer<Fault, DesiredState.Builder> change) {
     state = Optional.of(change);
     return this;
   }
 
   /// Sets the conditions of the targets while the fault is in force.
-  FaultDefinition conditions(Function<Fault, NodeConditions> conditions) {
+  FaultKindProperties conditions(Function<Fault, NodeConditions> conditions) {
     return state((fault, builder) -> builder.setConditions(fault.nodes(), conditions.apply(fault)));
   }
 
   /// Sets the state of the targets' processes while the fault is in force.
-  FaultDefinition process(DesiredState.ProcessState process) {
+  FaultKindProperties process(DesiredState.ProcessState process) {
     return state((fault, builder) -> builder.setProcess(fault.nodes(), process));
   }
 
   /// Makes the fault a single request instead of a state.
-  FaultDefinition request(Request single) {
+  FaultKindProperties request(Request single) {
     request = Optional.of(single);
     return effects(FaultEffect.INSTANTANEOUS);
   }
 
   /// Makes the fault one of the [Rollouts]: each target is stopped, and restarted with `next`.
-  FaultDefinition rollout(Release next) {
+  FaultKindProperties rollout(Release next) {
     release = Optional.of(next);
     return targets(Target.Role.ONE)
         .needs(Capability.CHANGE_VERSIONS)
@@ -194,17 +194,17 @@ final class FaultDefinition {
   }
 
   /// Sets how stories describe the fault. By default, they quote its text form.
-  FaultDefinition phrases(String injected, String healed) {
+  FaultKindProperties phrases(String injected, String healed) {
     return phrases(_ -> new Fault.Phrases(injected, healed));
   }
 
-  FaultDefinition phrases(Function<Fault, Fault.Phrases> byOptions) {
+  FaultKindProperties phrases(Function<Fault, Fault.Phrases> byOptions) {
     phrases = byOptions;
     return this;
   }
 
   /// Sets how stories describe the fault if the cluster never confirmed it.
-  FaultDefinition unconfirmedPhrases(String injected, String healed) {
+  FaultKindProperties unconfirmedPhrases(String injected, String healed) {
     unconfirmedPhrases = Optional.of(new Fault.Phrases(injected, healed));
     return this;
   }

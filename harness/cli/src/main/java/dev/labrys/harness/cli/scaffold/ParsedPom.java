@@ -21,17 +21,17 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /// A Maven POM as it is written, without inheritance or interpolation.
-record Pom(Path directory, Element project) {
+record ParsedPom(Path directory, Element project) {
   static final String FILE = "pom.xml";
 
-  static Pom read(Path directory) throws IOException {
+  static ParsedPom read(Path directory) throws IOException {
     Path file = directory.resolve(FILE);
     try {
       DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
       factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
       DocumentBuilder parser = factory.newDocumentBuilder();
       parser.setErrorHandler(new DefaultHandler());
-      return new Pom(directory, parser.parse(file.toFile()).getDocumentElement());
+      return new ParsedPom(directory, parser.parse(file.toFile()).getDocumentElement());
     } catch (ParserConfigurationException | SAXException e) {
       throw CommandFailure.usage("cannot read %s: %s".formatted(file, e.getMessage()));
     }
@@ -66,13 +66,13 @@ record Pom(Path directory, Element project) {
   }
 
   /// Returns this POM and, recursively, its modules outside of profiles.
-  List<Pom> reactor() throws IOException {
-    Map<Path, Pom> found = new LinkedHashMap<>();
+  List<ParsedPom> reactor() throws IOException {
+    Map<Path, ParsedPom> found = new LinkedHashMap<>();
     collect(found);
     return List.copyOf(found.values());
   }
 
-  private void collect(Map<Path, Pom> found) throws IOException {
+  private void collect(Map<Path, ParsedPom> found) throws IOException {
     found.put(directory, this);
     for (String name : values("modules/module")) {
       Path module = directory.resolve(name.replaceFirst("/pom\\.xml$", "")).normalize();

@@ -5,8 +5,8 @@ import dev.labrys.history.Value;
 import java.util.Map;
 
 /// Writes values as EDN.
-final class EdnValues {
-  private EdnValues() {}
+final class EdnValueWriter {
+  private EdnValueWriter() {}
 
   static void value(Utf8Buffer out, Value value) {
     value(out, value, 0);

@@ -19,14 +19,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// All tests share one tree, so that it is built only once.
 @Tag("night-languages")
-final class LabCommandTest {
+final class MitLabCommandTest {
   @TempDir private static Path tree;
 
   @BeforeAll
   static void copyTree() throws IOException {
     for (String name :
         List.of("raft/raft.go", "raft/raft_test.go", "raft/persister.go", "labrpc/labrpc.go")) {
-      try (InputStream source = LabCommandTest.class.getResourceAsStream("/lab/" + name)) {
+      try (InputStream source = MitLabCommandTest.class.getResourceAsStream("/lab/" + name)) {
         Files.createDirectories(tree.resolve(name).getParent());
         Files.copy(source, tree.resolve(name));
       }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /// An open file or socket.
 ///
 /// @param descriptor the file descriptor
-record OpenFile(int descriptor) implements AutoCloseable {
+record NativeDescriptor(int descriptor) implements AutoCloseable {
   private static final int READ_ONLY = 0;
 
   private static final CFunction OPEN =
@@ -17,9 +17,9 @@ record OpenFile(int descriptor) implements AutoCloseable {
       CFunction.of("close", ValueLayout.JAVA_INT, ValueLayout.JAVA_INT);
 
   /// Opens a file for reading.
-  static OpenFile read(Path path) throws IOException {
+  static NativeDescriptor read(Path path) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
-      return new OpenFile(
+      return new NativeDescriptor(
           (int) OPEN.call("open " + path, arena.allocateFrom(path.toString()), READ_ONLY));
     }
   }

@@ -5,31 +5,31 @@ import dev.labrys.cluster.keyvalue.wire.WireFormatException;
 import java.util.List;
 
 /// The result of a [StoreOperation].
-public sealed interface StepResult {
+public sealed interface StoreOperationResult {
 
-  /// The step succeeded and has no result.
-  record Done() implements StepResult {}
+  /// The operation succeeded and has no result.
+  record Done() implements StoreOperationResult {}
 
   /// One value.
-  record Found(Datum datum) implements StepResult {}
+  record Found(Datum datum) implements StoreOperationResult {}
 
   /// A boolean result.
-  record Bool(boolean value) implements StepResult {}
+  record Bool(boolean value) implements StoreOperationResult {}
 
   /// Several values, in order.
-  record Items(List<Datum> items) implements StepResult {
+  record Items(List<Datum> items) implements StoreOperationResult {
     public Items {
       items = List.copyOf(items);
     }
   }
 
-  /// The results of the parts of a compound step, in order.
+  /// The results of the parts of a compound operation, in order.
   ///
   /// @param answers the results, none of which is itself a [Batch]
-  record Batch(List<StepResult> answers) implements StepResult {
+  record Batch(List<StoreOperationResult> answers) implements StoreOperationResult {
     public Batch {
       answers = List.copyOf(answers);
-      for (StepResult answer : answers) {
+      for (StoreOperationResult answer : answers) {
         if (answer instanceof Batch) {
           throw new IllegalArgumentException("compound results cannot be nested: " + answer);
         }
@@ -37,12 +37,12 @@ public sealed interface StepResult {
     }
   }
 
-  /// The step was refused and changed nothing.
-  record Refused(Reason reason) implements StepResult {}
+  /// The operation was refused and changed nothing.
+  record Refused(Reason reason) implements StoreOperationResult {}
 
   /// The reason for a refusal.
   enum Reason {
-    /// The step is malformed or unsupported.
+    /// The operation is malformed or unsupported.
     MALFORMED,
     /// A command was sent as a query.
     NOT_A_QUERY,
@@ -60,7 +60,7 @@ public sealed interface StepResult {
   /// Decodes a result.
   ///
   /// @throws WireFormatException if `bytes` is malformed
-  static StepResult of(Bytes bytes) throws WireFormatException {
+  static StoreOperationResult of(Bytes bytes) throws WireFormatException {
     return StepResultCodec.decode(bytes);
   }
 }

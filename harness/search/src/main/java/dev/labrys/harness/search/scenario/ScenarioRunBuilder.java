@@ -31,7 +31,7 @@ import java.util.function.Function;
 
 /// Makes a run from the steps that a scenario draws, by adding an ending, a load and a recovery
 /// bound. Times are in election timeouts.
-record ScenarioBuilder(
+record ScenarioRunBuilder(
     String name, long seed, RandomDraw draw, DrawnCluster cluster, ClusterProfile.Timing timing) {
   /// The faults of a minority that end a run with a partial partition, if the drawn one can't.
   static final List<Fault> PARTIAL_PARTITIONS =
