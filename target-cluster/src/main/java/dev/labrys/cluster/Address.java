@@ -31,6 +31,14 @@ public record Address(String host, int port) {
     }
   }
 
+  /// Returns whether a connection is refused, or closed immediately. That is more than not being
+  /// [open][#isOpen], because connections to a paused server time out once its backlog is full.
+  public boolean refuses() {
+    try (Connection connection = connect()) {
+      return !connection.hasTimedOut && !connection.isOpen();
+    }
+  }
+
   /// Returns whether the server behind this address is running, whatever its protocol. The kernel
   /// accepts connections even for a paused process, but only a running one reacts when a client
   /// hangs up: it closes its own side, or sends something.
@@ -46,6 +54,7 @@ public record Address(String host, int port) {
     try {
       connection.socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MILLIS);
     } catch (IOException e) {
+      connection.hasTimedOut = e instanceof SocketTimeoutException;
       connection.close();
     }
     return connection;
@@ -58,6 +67,7 @@ public record Address(String host, int port) {
     private static final int MAX_GREETING_BYTES = 1 << 16;
 
     private final Socket socket = new Socket();
+    private boolean hasTimedOut;
 
     private Connection() {}
 

@@ -484,7 +484,15 @@ final class ShellNode implements ExistingNode {
   @Override
   public void resume() throws IOException {
     if (requested == NodeState.PAUSED) {
-      heal(RESUME);
+      try {
+        heal(RESUME);
+      } catch (IOException e) {
+        if (isHidden || !client().refuses()) {
+          throw e;
+        }
+        // The node has died while it was paused, which the watcher will report.
+        disarm(RESUME);
+      }
       requested = NodeState.RUNNING;
     }
   }
@@ -501,10 +509,8 @@ final class ShellNode implements ExistingNode {
 
   @Override
   public void onStarted() throws IOException {
-
     isDown = false;
     requested = NodeState.RUNNING;
-
     disarm(START);
   }
 

@@ -246,6 +246,30 @@ final class RunningClusterTest {
   }
 
   @Test
+  void namesANodeThatDiesWhileItIsPaused() throws IOException {
+    try (Hosts hosts = Hosts.start(folder, RunningClusterTest::etcd)) {
+      Path file = hosts.describe("etcd", 2379, "allow-faults: hosts\n");
+      Address first = new Address(hosts.address(1), 2379);
+      await(() -> post(first, "/v3/kv/put", "{\"key\":\"%s\",\"value\":\"%1$s\"}", "labrys"));
+      Path plan = Files.writeString(folder.resolve("faults.txt"), "1s..8s pause:target=n1");
+      Process runner =
+          hosts.labrys(
+              "run", file.toString(), "--faults", plan.toString(), "--time", "20s", "--verbose");
+      try {
+        await(() -> !first.reacts() || !runner.isAlive());
+        hosts.run(1, "sh", "-c", "kill -s KILL $(cat %s/n1.pid)".formatted(folder));
+
+        assertThat(Hosts.output(runner))
+            .contains("n1 went down")
+            .doesNotContain("\nVALID", "could not be healed");
+      } finally {
+        runner.destroyForcibly().onExit().join();
+      }
+      hosts.awaitClean();
+    }
+  }
+
+  @Test
   void performsNoSetupStepWithoutConsent() throws IOException {
     Files.writeString(
         folder.resolve("mine.yaml"),
