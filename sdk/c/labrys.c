@@ -339,6 +339,10 @@ void labrys_digest(uint64_t index, uint64_t hash) { write_pair("digest", index, 
 
 void labrys_read(uint64_t request) { fprintf(out, "read %" PRIu64 "\n", request); }
 
+void labrys_read_at(uint64_t request, uint64_t index) {
+    fprintf(out, "read %" PRIu64 " %" PRIu64 "\n", request, index);
+}
+
 void labrys_execute(uint64_t session, uint64_t sequence, uint64_t index)
 {
     fprintf(out, "execute %" PRIu64 " %" PRIu64 " %" PRIu64 "\n", session, sequence, index);

@@ -133,6 +133,7 @@ void labrys_apply(uint64_t index, uint64_t hash);
 void labrys_restore(uint64_t index);
 void labrys_digest(uint64_t index, uint64_t hash);
 void labrys_read(uint64_t request);
+void labrys_read_at(uint64_t request, uint64_t index);
 void labrys_execute(uint64_t session, uint64_t sequence, uint64_t index);
 void labrys_violation(const char *property, const char *evidence);
 

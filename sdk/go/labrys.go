@@ -218,6 +218,9 @@ func (e *Env) ReportDigest(index, hash uint64) { e.out.Begin("digest").Number(in
 // ReportRead reports that a linearizable read is being served from the state machine.
 func (e *Env) ReportRead(id uint64) { e.out.Begin("read").Number(id) }
 
+// ReportReadAt is like ReportRead, for a read that had to wait until its read index was applied.
+func (e *Env) ReportReadAt(id, index uint64) { e.out.Begin("read").Number(id, index) }
+
 // ReportExecute reports that an entry executed a deduplicated command.
 func (e *Env) ReportExecute(session, sequence, index uint64) {
 	e.out.Begin("execute").Number(session, sequence, index)

@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"encoding/binary"
 	"fmt"
 	"math"
 	"slices"
@@ -156,8 +155,6 @@ func indexBefore(entries []Entry) uint64 {
 func (n *node) checkReadState(state raft.ReadState) {
 	if len(state.RequestCtx) != len(encodeID(0)) {
 		n.violate("Read Index", "answers a read with the context %q, which was never requested", state.RequestCtx)
-	} else if read, ok := n.reads[binary.BigEndian.Uint64(state.RequestCtx)]; ok && state.Index < read.commit {
-		n.violate("Linearizable Reads", "got the read index %d, but its commit index was %d when the read arrived", state.Index, read.commit)
 	} else if limit := max(n.state.Commit, n.maxReadIndex); state.Index > limit {
 		n.violate("Read Index", "got the read index %d, but knows of no commit index above %d", state.Index, limit)
 	}

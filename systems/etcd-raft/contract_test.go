@@ -13,7 +13,7 @@ import (
 // newLeader returns n1 just after its election in term 2, and the Ready with its term, its vote and entry 2.
 func newLeader() (*node, raft.Ready, *labrystest.Recorder) {
 	recorder := labrystest.NewRecorder(nil)
-	n := &node{env: recorder.Env, storage: openStorage(recorder.Env, nil), reads: map[uint64]*read{7: {commit: 1}}}
+	n := &node{env: recorder.Env, storage: openStorage(recorder.Env, nil), reads: map[uint64]*read{7: {}}}
 	snapshot, err := n.storage.MemoryStorage.Snapshot()
 	check(err)
 	n.reportSnapshot(snapshot)
@@ -60,7 +60,6 @@ func TestWrongValuesAreReported(t *testing.T) {
 			n.state.Commit, n.writeMode = 2, asyncWrites
 			n.checkCommitted(r.Entries, nil)
 		}},
-		{"Linearizable_Reads", func(n *node, r *raft.Ready) { r.ReadStates = readAt(0, encodeID(7)) }},
 		{"Read_Index", func(n *node, r *raft.Ready) { r.ReadStates = readAt(2, encodeID(7)) }},
 		{"Read_Index", func(n *node, r *raft.Ready) { r.ReadStates = readAt(1, nil) }},
 		{"Applied_Index", func(n *node, r *raft.Ready) { n.applied = 0; n.observe() }},

@@ -64,8 +64,6 @@ type node struct {
 type read struct {
 	command string
 	ticks   int
-	// The commit index when the read arrived.
-	commit uint64
 }
 
 const features = "state log apply durable messages members learners config-at-apply campaign transfer snapshot read-index"
@@ -138,7 +136,7 @@ func (n *node) OnRequest(id uint64, command string) {
 	hasLeader := n.state.Lead != raft.None
 	switch isRead := labrys.IsRead(command); {
 	case isRead && (n.isLeader() || hasLeader && n.followerReads):
-		n.reads[id] = &read{command: command, commit: n.state.Commit}
+		n.reads[id] = &read{command: command}
 		n.raw.ReadIndex(encodeID(id))
 	case n.isLeader() || hasLeader && n.streams && n.isVoter(n.env.ID):
 		n.propose(id, command, func(result string) { n.env.OK(id, result) })

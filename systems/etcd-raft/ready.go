@@ -179,7 +179,7 @@ func (n *node) serveReads() {
 			waiting = append(waiting, state)
 		} else if read, ok := n.reads[id]; ok {
 			delete(n.reads, id)
-			n.env.ReportRead(id)
+			n.env.ReportReadAt(id, state.Index)
 			n.env.OK(id, n.store.Apply(read.command))
 		}
 	}

@@ -99,6 +99,8 @@ pub enum Event<'a> {
     Digest { index: u64, hash: u64 },
     /// The linearizable read with this ID is being served from the state machine.
     Read(u64),
+    /// Like `Read`, for a read that had to wait until its read index was applied.
+    ReadAt { id: u64, index: u64 },
     /// An entry executed a deduplicated command.
     Execute { session: u64, sequence: u64, index: u64 },
     /// A rule of your own implementation is violated.
@@ -161,6 +163,7 @@ impl Event<'_> {
             }
             Event::Digest { index, hash } => emit!("digest {index} {hash}"),
             Event::Read(id) => emit!("read {id}"),
+            Event::ReadAt { id, index } => emit!("read {id} {index}"),
             Event::Execute { session, sequence, index } => {
                 emit!("execute {session} {sequence} {index}")
             }

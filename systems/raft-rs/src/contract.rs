@@ -171,18 +171,13 @@ impl Contract {
         Ok(())
     }
 
-    /// Checks a read index, given the commit index when the read arrived, or 0 if that is forgotten.
-    pub fn check_read<S: Storage>(&self, raft: &Raft<S>, read: &ReadState, commit: u64) -> Checked {
+    /// Checks that a read index is not too high. Labrys checks that it is high enough.
+    pub fn check_read<S: Storage>(&self, raft: &Raft<S>, read: &ReadState) -> Checked {
         let (index, limit) = (read.index, raft.raft_log.committed.max(self.max_read_index));
         require!(
             crate::decode_id(&read.request_ctx).is_some(),
             "Read Index",
             "answers a read that was never requested"
-        );
-        require!(
-            index >= commit,
-            "Linearizable Reads",
-            "got the read index {index}, but its commit index was {commit} when the read arrived"
         );
         require!(
             index <= limit,

@@ -61,8 +61,6 @@ enum Proposal {
 struct Read {
     command: String,
     arrived: Duration,
-    /// The commit index when the read arrived.
-    commit: u64,
     index: Option<u64>,
 }
 
@@ -154,8 +152,7 @@ impl Node {
                 self.env.reply(id, Reply::Ok(String::new()));
             }
             Input::Request { id, command } if Store::is_read(&command) && self.can_read() => {
-                let (arrived, commit) = (self.env.now(), self.raw.raft.raft_log.committed);
-                self.reads.insert(id, Read { command, arrived, commit, index: None });
+                self.reads.insert(id, Read { command, arrived: self.env.now(), index: None });
                 self.raw.read_index(encode_id(id));
             }
             // A forwarded proposal could be duplicated, and this store has no client sessions.

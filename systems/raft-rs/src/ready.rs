@@ -32,14 +32,12 @@ impl Node {
             }
             self.unapplied.extend(ready.take_committed_entries());
             for state in ready.take_read_states() {
-                let mut commit = 0;
                 if let Some(read) =
                     decode_id(&state.request_ctx).and_then(|id| self.reads.get_mut(&id))
                 {
                     read.index.get_or_insert(state.index);
-                    commit = read.commit;
                 }
-                self.report(self.contract.check_read(&self.raw.raft, &state, commit));
+                self.report(self.contract.check_read(&self.raw.raft, &state));
             }
             if self.settings.async_writes {
                 self.start_write(ready);
@@ -123,7 +121,7 @@ impl Node {
         for (id, read) in
             self.reads.extract_if(.., |_, read| read.index.is_some_and(|index| index <= applied))
         {
-            self.env.report(Event::Read(id));
+            self.env.report(Event::ReadAt { id, index: read.index.expect("the read has an index") });
             self.env.reply(id, Reply::Ok(log.store.apply(&read.command)));
         }
         if applied - log.last_in_snapshot().index >= self.settings.snapshot_entries {

@@ -16,6 +16,7 @@ use openraft::vote::RaftLeaderId;
 use openraft::{Config, EmptyNode, LinearizerOption, RaftMetrics, ReadPolicy, alias};
 
 use crate::machine::{Machine, SnapshotData};
+use crate::report::position;
 use crate::{Command, Node, refuse};
 
 pub const FEATURES: &str = "state log apply durable messages members learners config-at-append campaign transfer snapshot read-index always-replies disk-errors";
@@ -85,7 +86,7 @@ impl Node {
         };
         // A relaxed read need not reflect a committed entry that nobody has seen.
         if !is_relaxed {
-            self.shared.context.report(Event::Read(id));
+            self.shared.context.report(Event::ReadAt { id, index: position(read).index });
         }
         self.shared.check(|contract| contract.read(floor, read, is_relaxed));
         Reply::Ok(self.machine.read(command))

@@ -9,6 +9,7 @@ use labrys::{Event, Reply};
 use openraft::error::{self, ClientWriteError};
 use openraft::{AnyError, CommittedLeaderId, Config, EmptyNode, RaftMetrics, StorageIOError};
 
+use crate::report::position;
 use crate::{Command, Node, refuse};
 
 pub const FEATURES: &str = "state log apply durable messages members learners config-at-append campaign snapshot read-index always-replies disk-errors";
@@ -63,7 +64,7 @@ impl Node {
             Ok(read) => read,
             Err(error) => return refuse(error),
         };
-        self.shared.context.report(Event::Read(id));
+        self.shared.context.report(Event::ReadAt { id, index: position(read).index });
         self.shared.check(|contract| contract.read(floor, read, false));
         Reply::Ok(self.machine.read(command))
     }

@@ -40,9 +40,9 @@ impl Leader {
         })
     }
 
-    fn read(&self, index: u64, context_size: usize, commit: u64) -> Checked {
+    fn read(&self, index: u64, context_size: usize) -> Checked {
         let read = ReadState { index, request_ctx: vec![0; context_size] };
-        self.contract.check_read(&self.raft, &read, commit)
+        self.contract.check_read(&self.raft, &read)
     }
 }
 
@@ -72,9 +72,8 @@ fn reports_wrong_values() {
         ("Log Durability", |n| n.send(MessageType::MsgAppendResponse, 1)),
         ("Vote Durability", |n| n.send(MessageType::MsgRequestVoteResponse, 1)),
         ("Committed Entries", |n| n.contract.check_committed(&n.raft, n.ready.entries())),
-        ("Linearizable Reads", |n| n.read(0, 8, 1)),
-        ("Read Index", |n| n.read(1, 8, 0)),
-        ("Read Index", |n| n.read(0, 7, 0)),
+        ("Read Index", |n| n.read(1, 8)),
+        ("Read Index", |n| n.read(0, 7)),
         ("Proposals", |n| check_proposal(&n.raft, 0, None)),
         ("Proposals", |n| {
             check_proposal(&n.raft, 0, Some(&Entry { data: "x".into(), ..Entry::default() }))

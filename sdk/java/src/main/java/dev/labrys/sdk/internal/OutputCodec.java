@@ -161,7 +161,8 @@ public final class OutputCodec {
     } else if (event instanceof Event.Digest digest) {
       return line.word("digest").number(digest.index()).hash(digest.hash());
     } else if (event instanceof Event.Read read) {
-      return line.word("read").number(read.request());
+      line.word("read").number(read.request());
+      return read.index() == Event.Read.UNKNOWN_INDEX ? line : line.number(read.index());
     } else if (event instanceof Event.Execute execute) {
       line.word("execute").number(execute.session()).number(execute.sequence());
       return line.number(execute.index());
@@ -185,7 +186,7 @@ public final class OutputCodec {
       case "apply" -> new Event.Apply(line.number(), line.number());
       case "restore" -> new Event.Restore(line.number());
       case "digest" -> new Event.Digest(line.number(), line.number());
-      case "read" -> new Event.Read(line.number());
+      case "read" -> new Event.Read(line.number(), line.hasWord() ? line.number() : Event.Read.UNKNOWN_INDEX);
       case "execute" -> new Event.Execute(line.number(), line.number(), line.number());
       case "violation" -> new Event.Violation(line.word().replace('_', ' '), line.text());
       default -> throw new IllegalArgumentException("unknown output");

@@ -65,7 +65,16 @@ public sealed interface Event extends Output {
 
   /// A read that was sent to this node is being served from its state machine, and is meant to be
   /// linearizable.
-  record Read(long request) implements Event {}
+  ///
+  /// @param index its read index: the entry up to which the node had to apply before serving it
+  record Read(long request, long index) implements Event {
+    /// The index of a read that has none, or whose library does not reveal it.
+    public static final long UNKNOWN_INDEX = -1;
+
+    public Read(long request) {
+      this(request, UNKNOWN_INDEX);
+    }
+  }
 
   /// Entry `index` executed a deduplicated command, which no other entry may execute.
   record Execute(long session, long sequence, long index) implements Event {}

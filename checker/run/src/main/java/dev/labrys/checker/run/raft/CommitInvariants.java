@@ -16,6 +16,7 @@ final class CommitInvariants {
   private final List<NodeView> nodes;
   private final ElectionInvariants elections;
   private final LogInvariants logs;
+  private final MembershipInvariants memberships;
   private final CommittedLog committed;
   private final Map<Long, Observation> applied = new HashMap<>();
   private final Map<Long, Observation> digests = new HashMap<>();
@@ -46,6 +47,7 @@ final class CommitInvariants {
       List<NodeView> nodes,
       ElectionInvariants elections,
       LogInvariants logs,
+      MembershipInvariants memberships,
       CommittedLog committed,
       Waivers waivers) {
     this.waivers = waivers;
@@ -53,6 +55,7 @@ final class CommitInvariants {
     this.nodes = nodes;
     this.elections = elections;
     this.logs = logs;
+    this.memberships = memberships;
     this.committed = committed;
   }
 
@@ -241,6 +244,7 @@ final class CommitInvariants {
               .about(index));
     }
     IntPredicate isLeader = voter -> voter == node.number();
+    IntPredicate hasAcknowledged = isLeader.or(voter -> logs.mayHaveAcknowledged(node, voter, entry));
     if (!isCommitQuorum(node, hasStored)) {
       List<NodeView> replicas =
           nodes.stream().filter(each -> logs.isReplica(node, each, entry)).toList();
@@ -252,11 +256,25 @@ final class CommitInvariants {
                           node, term, entry, describeReplicas(), replicas, node.describeVoters()),
                   node)
               .about(index));
+    } else if (!isCommitQuorum(node, hasAcknowledged)) {
+      waivers.raise(
+          Invariant.COMMITMENT
+              .violated(
+                  "%s, the leader of term %d, committed entry %s, although only %s had confirmed it in that term, which is not a majority of %s"
+                      .formatted(
+                          node,
+                          term,
+                          entry,
+                          nodes.stream().filter(each -> hasAcknowledged.test(each.number())).toList(),
+                          node.describeVoters()),
+                  node)
+              .about(index));
     } else if (!isCommitQuorum(node, hasStored.and(isLeader.negate()))
         && !isCommitQuorum(node, isLeader)) {
       // A leader that is a quorum by itself may commit in memory.
       logs.countedItself(node, index);
     }
+    memberships.committing(node, entry, position -> storing(node, position));
     requireInLaterLeaders(node, entry, term);
   }
 
@@ -412,16 +430,24 @@ final class CommitInvariants {
     requests.remove(id);
   }
 
-  void read(NodeView node, long id) {
-    long required = requests.getOrDefault(id, 0L);
+  /// Checks a read against what any node had committed when it arrived. A read index that is too
+  /// low is wrong even if the node happens to have applied more.
+  void read(NodeView node, Event.Read read) {
+    long required = requests.getOrDefault(read.request(), 0L);
+    String basis;
     if (features.contains(Feature.APPLY) && node.applied < required) {
-      waivers.raise(
-          Invariant.LINEARIZABLE_READS
-              .violated(
-                  "%s served a read after applying entry %d, but entry %d was committed before the read arrived"
-                      .formatted(node, node.applied, required),
-                  node)
-              .about(required));
+      basis = "after applying entry " + node.applied;
+    } else if (read.index() != Event.Read.UNKNOWN_INDEX && read.index() < required) {
+      basis = "with the read index " + read.index();
+    } else {
+      return;
     }
+    waivers.raise(
+        Invariant.LINEARIZABLE_READS
+            .violated(
+                "%s served a read %s, but entry %d was committed before the read arrived"
+                    .formatted(node, basis, required),
+                node)
+            .about(required));
   }
 }

@@ -97,7 +97,7 @@ public enum Invariant {
   MEMBERSHIP_OVERLAP(
       "Membership Overlap",
       "§6",
-      "No two configurations that may be in use have disjoint majorities",
+      "The quorums of all configurations that may be in use intersect",
       "commit index",
       "config"),
   EXACTLY_ONCE("Exactly Once", "§8", "A retried command is executed once", "execute");

@@ -278,14 +278,20 @@ final class LogInvariants {
     }
   }
 
-  /// Returns whether `leader` may count `node` as a replica of an entry. Without a global order,
-  /// only what it has received shows that; if acknowledgments have no indexes, nothing does.
+  /// Returns whether `node` is a replica of an entry. Without a global order, only what `leader` has
+  /// received shows that.
   boolean isReplica(NodeView leader, NodeView node, Position entry) {
-    if (isOrdered || node.equals(leader)) {
-      return hasStored(node, entry);
-    }
+    return isOrdered || node.equals(leader)
+        ? hasStored(node, entry)
+        : mayHaveAcknowledged(leader, node.number(), entry);
+  }
+
+  /// Returns whether `leader` has received an acknowledgment of an entry in its current term, or if
+  /// acknowledgments have no indexes, whether it may have. One from an earlier term may refer to
+  /// another log.
+  boolean mayHaveAcknowledged(NodeView leader, int follower, Position entry) {
     return matchIndexes.isEmpty()
-        || matchIndex(leader, leader.state.term(), node.number()) >= entry.index();
+        || matchIndex(leader, leader.state.term(), follower) >= entry.index();
   }
 
   long matchIndex(NodeView leader, long term, int follower) {

@@ -1,4 +1,5 @@
 package dev.labrys.checker.run.raft;
+import java.util.function.Function;
 
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.sdk.node.Event;
@@ -222,6 +223,37 @@ final class MembershipInvariants {
               .about(next.index(), previous.index()));
     } else if (areKnown && !isSame(members(previous), members(next)) && mayHaveRivals(node)) {
       requireOverlapWithRivals(node, stable, next);
+    }
+  }
+
+  /// Checks a commit during a membership change. Until the change is committed, a node without it
+  /// can be elected under the previous configuration, so every majority of that must contain a
+  /// replica of the change or, if it comes first, of the committed entry.
+  ///
+  /// @param replicas tests whether a node has stored an entry of the leader
+  void committing(NodeView leader, Position entry, Function<Position, IntPredicate> replicas) {
+    Position stable = latest(leader, committed.prefixOf(leader.log, entry.index()));
+    Position change = latest(leader, leader.log.lastIndex());
+    while (change.index() > stable.index()) {
+      Position previous = latest(leader, change.index() - 1);
+      IntPredicate lacksIt = replicas.apply(change.index() < entry.index() ? change : entry).negate();
+      if (previous.index() < entry.index()
+          && isDeclared(previous)
+          && NodeView.isQuorum(members(previous), lacksIt)) {
+        waivers.raise(
+            Invariant.MEMBERSHIP_OVERLAP
+                .violated(
+                    "%s committed entry %s during the change in entry %s, although a majority of %s in %s lacks that entry, and can still elect a leader"
+                        .formatted(
+                            leader,
+                            entry,
+                            change,
+                            NodeView.describe(members(previous)),
+                            name(previous)),
+                    leader)
+                .about(entry.index(), change.index()));
+      }
+      change = previous;
     }
   }
 

@@ -82,7 +82,7 @@ public final class RaftInvariantChecker implements Observer {
     this.logs = new LogInvariants(features, elections, committed, waivers);
     this.memberships =
         new MembershipInvariants(features, members, names.size(), committed, waivers);
-    this.commits = new CommitInvariants(features, nodes, elections, logs, committed, waivers);
+    this.commits = new CommitInvariants(features, nodes, elections, logs, memberships, committed, waivers);
     this.reads = new ReadQuorumCheck(nodes, waivers);
     this.promises =
         features.containsAll(Set.of(Feature.ACKNOWLEDGMENTS, Feature.PROCESS)) && reportsOnlyVotes()
@@ -233,14 +233,14 @@ public final class RaftInvariantChecker implements Observer {
       }
       case Event.Restore(long index) -> commits.restore(node, index);
       case Event.Digest digest -> commits.digest(node, digest);
-      case Event.Read(long request) -> {
+      case Event.Read read -> {
         seen.add("read");
-        commits.read(node, request);
+        commits.read(node, read);
         if (features.contains(Feature.READ_INDEX)
             && features.contains(Feature.STATE)
             && !features.contains(Feature.UNORDERED)) {
           seen.add("read with read-index");
-          reads.read(node, request);
+          reads.read(node, read.request());
         }
       }
       case Event.Execute execution -> {

@@ -141,7 +141,7 @@ final class EventScript {
       case "apply" -> new Event.Apply(args[0], args[1]);
       case "restore" -> new Event.Restore(args[0]);
       case "digest" -> new Event.Digest(args[0], args[1]);
-      case "read" -> new Event.Read(args[0]);
+      case "read" -> new Event.Read(args[0], args.length > 1 ? args[1] : Event.Read.UNKNOWN_INDEX);
       case "execute" -> new Event.Execute(1, args[0], args[1]);
       // RECEIVER TERM [INDEX]
       case "grant" -> send(args[0], new Summary(Summary.Kind.VOTE_RESPONSE, args[1], 0, 0, true));

@@ -242,6 +242,58 @@ final class RelaxedInvariantsTest {
   }
 
   @Test
+  void flexibleCommitMustIntersectTheMajoritiesOfThePreviousConfiguration() {
+    Set<Feature> features =
+        Set.of(Feature.STATE, Feature.LOG, Feature.CONFIG_AT_APPEND, Feature.FLEXIBLE);
+    Cluster cluster = new Cluster(() -> new EventScript(features, Waivers.NONE, 3, 4));
+    String script =
+        """
+        1: leader 1 1 0; entry 1 1 7; config 1 1 2 3 4; voters 1 2 3 4
+        1: entry 2 1 8
+        4: entry 1 1 7; entry 2 1 8
+        %s1: leader 1 1 2\
+        """;
+
+    cluster.rejects(script.formatted(""), Invariant.MEMBERSHIP_OVERLAP, "can still elect a leader");
+    // The change itself is on a majority, so the entry after it needs only half of the voters.
+    cluster.accepts(script.formatted("2: entry 1 1 7\n"));
+  }
+
+  @Test
+  void leaderCountsOnlyAcknowledgmentsOfItsTerm() {
+    Cluster cluster = new Cluster(EventScript::new);
+    String script =
+        APPENDED
+            + """
+            2: entry 1 1 7; durable 1 1; ack 1 1 1
+            1: receive 2
+            2: follower 2 1 0; grant 1 2
+            1: leader 2 1 0; entry 2 2 8; durable 2 2
+            2: entry 2 2 8; durable 2 2; ack 1 2 2
+            1: %sleader 2 1 2\
+            """;
+
+    cluster.rejects(script.formatted(""), Invariant.COMMITMENT, "only [n1] had confirmed it");
+    cluster.accepts(script.formatted("receive 2; "));
+  }
+
+  @Test
+  void readIndexMustCoverWhatAnotherNodeHasCommitted() {
+    Cluster cluster = with(Feature.STATE, Feature.LOG, Feature.APPLY);
+    String script =
+        """
+        1: leader 1 1 0; entry 1 1 7
+        2: entry 1 1 7
+        1: leader 1 1 1
+        2: request 5
+        2: follower 1 1 1; apply 1 7; read 5 %d\
+        """;
+
+    cluster.rejects(script.formatted(0), Invariant.LINEARIZABLE_READS, "with the read index 0");
+    cluster.accepts(script.formatted(1));
+  }
+
+  @Test
   void learnersCountForNoQuorum() {
     Cluster cluster = new Cluster(() -> new EventScript(allFeatures(), Waivers.NONE, 3, 4));
     String vote = "%d: follower 1 1 0; grant 1 1\n1: leader 1 1 0";

@@ -332,7 +332,7 @@ final class ReplayedExecution implements Observer {
       case Event.Apply apply -> moment.deliver(apply.index(), false);
       case Event.Restore(long index) -> moment.deliver(index, true);
       case Event.Config config -> moment.configs.add(config.index());
-      case Event.Read(long request) -> {
+      case Event.Read(long request, _) -> {
         moment.read = request;
         moment.reads++;
       }
