@@ -314,16 +314,7 @@ final class RealRun {
           throw e;
         }
       }
-      started.recordLoggedCrashes(recorder);
-      started.recordMilestones(experiment.cluster().tested().logPatterns(), recorder);
-      remarkOnMissingStatuses(recorder);
-      remarkOnMissingGroups(recorder);
-      started.trimmedLogs().forEach(remark -> recorder.record(new Entry.Remark(remark)));
-      if (started.program() instanceof Program.Diagnostics diagnostics) {
-        diagnostics
-            .malformedStatuses()
-            .forEach(reason -> recorder.record(new Entry.Malfunction(reason)));
-      }
+      recordLogsAndStatuses(started, recorder);
       if (bug.get() != null) {
         recorder.record(new Entry.Malfunction("the harness failed: " + bug.get()));
       }
@@ -332,6 +323,21 @@ final class RealRun {
       } else if (context.isCancelled()) {
         recorder.record(new Entry.Deviation(FaultPlan.ENDED_EARLY));
       }
+    }
+  }
+
+  /// Records what only the complete logs and statuses of the nodes show.
+  private void recordLogsAndStatuses(StartedCluster started, RunRecorder recorder)
+      throws IOException {
+    started.recordLoggedCrashes(recorder);
+    started.recordMilestones(experiment.cluster().tested().logPatterns(), recorder);
+    remarkOnMissingStatuses(recorder);
+    remarkOnMissingGroups(recorder);
+    started.trimmedLogs().forEach(remark -> recorder.record(new Entry.Remark(remark)));
+    if (started.program() instanceof Program.Diagnostics diagnostics) {
+      diagnostics
+          .malformedStatuses()
+          .forEach(reason -> recorder.record(new Entry.Malfunction(reason)));
     }
   }
 

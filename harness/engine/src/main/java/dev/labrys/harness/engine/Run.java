@@ -418,16 +418,7 @@ public final class Run {
     private void load(FaultPlan faults, ClientPool clients)
         throws IOException, InterruptedException {
       Plan plan = faults.plan();
-      if (experiment.nemesis().demands().contains(Experiment.Demand.EVERY_FAULT)) {
-        recorder.record(new Entry.FaultsRequired(List.copyOf(plan.faultsByName().keySet())));
-      }
-      if (faults.losesMinority()) {
-        recorder.record(new Entry.MinorityLossPlanned());
-      }
-      experiment
-          .nemesis()
-          .maxOutage()
-          .ifPresent(limit -> recorder.record(new Entry.OutageLimited(limit.toNanos())));
+      recordDemands(faults);
       probe.attachTo(clients);
       if (context.workload().level().isPresent()) {
         // At a weak level, only the final reads show a lost write.
@@ -480,6 +471,20 @@ public final class Run {
         // The record must show that those nodes are back before the audit ends.
         clock.advance(cluster.constraints().pollInterval().toNanos());
       }
+    }
+
+    /// Records what the checks must find in this run, besides the absence of violations.
+    private void recordDemands(FaultPlan faults) {
+      if (experiment.nemesis().demands().contains(Experiment.Demand.EVERY_FAULT)) {
+        recorder.record(new Entry.FaultsRequired(List.copyOf(faults.plan().faultsByName().keySet())));
+      }
+      if (faults.losesMinority()) {
+        recorder.record(new Entry.MinorityLossPlanned());
+      }
+      experiment
+          .nemesis()
+          .maxOutage()
+          .ifPresent(limit -> recorder.record(new Entry.OutageLimited(limit.toNanos())));
     }
 
     /// Extends the run until each fault has lasted as long as was planned.

@@ -1,4 +1,6 @@
 package dev.labrys.cluster.keyvalue.line;
+import java.util.Map;
+import java.util.TreeMap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -200,10 +202,11 @@ final class LineStoreTest {
 
   @Test
   void clientSticksToLeader() throws IOException {
-    Node down = node();
-    down.listener.close();
     Node leader = node("ok 1", "ok 2");
-    try (LineStore store = store(Client.Routing.LEADER)) {
+    // Nothing listens on port 1, whereas another test may take an ephemeral port that was closed.
+    SequencedMap<String, Address> addresses =
+        new TreeMap<>(Map.of("n1", new Address("127.0.0.1", 1), "n2", leader.address()));
+    try (LineStore store = new LineStore(addresses, Client.Routing.LEADER)) {
       assertThat(store.get("x", LONG)).contains("1");
       assertThat(store.get("x", LONG)).contains("2");
     }

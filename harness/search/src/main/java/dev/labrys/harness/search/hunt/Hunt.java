@@ -54,6 +54,8 @@ public record Hunt(
     return perform(runs, Optional.empty(), deadline);
   }
 
+  /// Like [#perform(Stream, Deadline)], for runs that repeat an earlier finding.
+  ///
   /// @param original the plan from which some of the runs were shrunk. It is saved with each
   ///   finding, because the test of a fix needs it.
   public Tally perform(Stream<PlannedRun> runs, Optional<Experiment> original, Deadline deadline)

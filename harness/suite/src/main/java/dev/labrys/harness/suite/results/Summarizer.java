@@ -1,4 +1,5 @@
 package dev.labrys.harness.suite.results;
+import dev.labrys.checker.run.coverage.CoverageEvidence;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.coverage.Coverage;
@@ -117,34 +118,8 @@ public record Summarizer(
       notes.add(overload(total.statistics().overloadedRuns()));
     }
     notes.addAll(undecided(total, verdict));
-    results
-        .origin()
-        .runs()
-        .filter(runs -> results.shard().isEmpty() && verdict.passes() && runs > total.runs())
-        .ifPresent(runs ->
-            notes.add("the time limit ended the hunt before " + CheckResult.count(runs, "run")));
     if (verdict.passes()) {
-      total
-          .evidence()
-          .missing()
-          .forEach(subject ->
-              notes.add(
-                  "not shown to work: %s in a valid run; too few attempts failed to rule out chance"
-                      .formatted(subject)));
-    }
-    if (verdict.passes() && results.origin().kind() != CampaignOrigin.Kind.TEST) {
-      results.tests().stream()
-          .mapToLong(part -> part.tally().runs(RunCategory.VALID))
-          .min()
-          .ifPresent(valid -> notes.add(limits(valid)));
-      notes.add(
-          total.statistics().judgedNanos() == 0
-              ? "liveness was tested only by the recovery at the end of each run"
-              : "liveness was judged for %s of the %s of valid runs, %s of it with a minority away"
-                  .formatted(
-                      Seconds.format(total.statistics().judgedNanos(), 0),
-                      Seconds.format(total.statistics().loadNanos(), 0),
-                      Seconds.format(total.statistics().degradedNanos(), 0)));
+      notes.addAll(limitsOfPass(total));
     }
     if (total.findings().stream()
         .anyMatch(each -> !each.isNew() && each.labels().cause().isEmpty())) {
@@ -173,6 +148,36 @@ public record Summarizer(
         .forEach((system, parts) ->
             addNotes(results.night().isPresent() ? system + ": " : "", parts, notes));
     return notes.stream().distinct().toList();
+  }
+
+  /// Says what a pass has not shown.
+  private List<String> limitsOfPass(Tally total) {
+    List<String> notes = new ArrayList<>();
+    Optional<Long> plannedRuns = results.origin().runs();
+    if (results.shard().isEmpty() && plannedRuns.orElse(0L) > total.runs()) {
+      notes.add(
+          "the time limit ended the hunt before " + CheckResult.count(plannedRuns.get(), "run"));
+    }
+    for (CoverageEvidence.Subject subject : total.evidence().missing()) {
+      notes.add(
+          "not shown to work: %s in a valid run; too few attempts failed to rule out chance"
+              .formatted(subject));
+    }
+    if (results.origin().kind() != CampaignOrigin.Kind.TEST) {
+      results.tests().stream()
+          .mapToLong(part -> part.tally().runs(RunCategory.VALID))
+          .min()
+          .ifPresent(valid -> notes.add(limits(valid)));
+      notes.add(
+          total.statistics().judgedNanos() == 0
+              ? "liveness was tested only by the recovery at the end of each run"
+              : "liveness was judged for %s of the %s of valid runs, %s of it with a minority away"
+                  .formatted(
+                      Seconds.format(total.statistics().judgedNanos(), 0),
+                      Seconds.format(total.statistics().loadNanos(), 0),
+                      Seconds.format(total.statistics().degradedNanos(), 0)));
+    }
+    return notes;
   }
 
   private String overload(long runs) {
