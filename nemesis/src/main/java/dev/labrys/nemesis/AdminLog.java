@@ -1,7 +1,7 @@
 package dev.labrys.nemesis;
 
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Timed;
 import java.util.Collection;

@@ -3,9 +3,13 @@ package dev.labrys.nemesis;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Runbook;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultPhase;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.FaultMissedException;
+import dev.labrys.nemesis.fault.FaultOption;
+import dev.labrys.nemesis.fault.TargetResolver;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -16,7 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/// Injects and heals the commands that a system declares. They are not part of the [DesiredState],
+/// Injects and heals the commands that a system declares. They are not part of the `DesiredState`,
 /// because running one twice may not be the same as running it once.
 ///
 /// A command has its own lane, so that its node can be killed while it runs. On a node that a fault
@@ -69,12 +73,6 @@ final class CommandFaults {
     this.cluster = cluster;
     this.timeline = timeline;
     this.reconciler = reconciler;
-  }
-
-  static Fault.Phrases phrases(Fault fault) {
-    String command = "the command '" + fault.get(FaultOption.NAME) + "'";
-    return new Fault.Phrases(
-        command + " succeeds on %s", "the harness begins to clean up after " + command + " on %s");
   }
 
   /// Runs one of the commands that `resolved` selects on its only target.

@@ -2,8 +2,11 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.record.NodeStatus;
+import dev.labrys.nemesis.plan.Condition;
+import dev.labrys.nemesis.plan.Observation;
+import dev.labrys.nemesis.plan.PlanEnvironment;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;

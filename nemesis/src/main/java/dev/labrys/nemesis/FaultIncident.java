@@ -1,6 +1,7 @@
 package dev.labrys.nemesis;
 
 import dev.labrys.history.record.FaultPhase;
+import dev.labrys.nemesis.fault.Fault;
 
 /// A phase transition of a fault that the nemesis injected or tried to inject.
 ///

@@ -1,7 +1,8 @@
 package dev.labrys.nemesis;
 
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.record.FaultEffect;
+import dev.labrys.nemesis.fault.Fault;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

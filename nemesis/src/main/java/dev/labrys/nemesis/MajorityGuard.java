@@ -2,10 +2,15 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.TryAll;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.record.FaultEffect;
+import dev.labrys.nemesis.fault.DesiredState;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.FaultKind;
+import dev.labrys.nemesis.fault.FaultMissedException;
+import dev.labrys.nemesis.fault.Target;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -149,7 +154,7 @@ final class MajorityGuard {
                 fault.has(FaultEffect.RUNS_COMMAND)
                     ? FaultKind.PAUSE.on(Target.of(fault.nodes()))
                     : fault)
-            .filter(fault -> fault.kind().definition().state.isPresent())
+            .filter(fault -> fault.kind().changesState())
             .toList());
   }
 

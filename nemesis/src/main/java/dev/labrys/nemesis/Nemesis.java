@@ -3,13 +3,22 @@ package dev.labrys.nemesis;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultDescription;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.FaultPhase;
 import dev.labrys.history.record.Timed;
+import dev.labrys.nemesis.fault.DesiredState;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.FaultMissedException;
+import dev.labrys.nemesis.fault.FaultOption;
+import dev.labrys.nemesis.fault.Target;
+import dev.labrys.nemesis.fault.TargetResolver;
+import dev.labrys.nemesis.plan.Plan;
+import dev.labrys.nemesis.plan.PlanEnvironment;
+import dev.labrys.nemesis.plan.PlanInterpreter;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -313,7 +322,7 @@ public final class Nemesis {
     timeline.perform(
         "events",
         Reconciler.TIMEOUT,
-        () -> fault.kind().definition().request.orElseThrow().send(cluster, fault.nodes()),
+        () -> fault.kind().request(cluster, fault.nodes()),
         failure -> {
           if (fault.has(FaultEffect.TRANSFERS_LEADERSHIP)) {
             adminLog.completed(

@@ -3,9 +3,13 @@ package dev.labrys.nemesis;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultPhase;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.plan.Condition;
+import dev.labrys.nemesis.plan.Plan;
+import dev.labrys.nemesis.plan.PlanEnvironment;
 import java.util.List;
 import java.util.function.LongSupplier;
 

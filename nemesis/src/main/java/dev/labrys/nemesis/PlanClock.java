@@ -1,6 +1,7 @@
 package dev.labrys.nemesis;
 
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
+import dev.labrys.nemesis.plan.Plan;
 import java.util.function.BooleanSupplier;
 
 /// The time of a plan, which stands still while the plan is held. Except for [#heldNanos], methods

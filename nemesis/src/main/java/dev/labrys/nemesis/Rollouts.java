@@ -4,10 +4,12 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Release;
 import dev.labrys.cluster.Runbook;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultPhase;
 import dev.labrys.history.record.NodeState;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.Target;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -59,7 +61,7 @@ final class Rollouts {
   record Request(
       int entry, Fault fault, List<NodeId> order, int limit, Consumer<Optional<String>> onDone) {
     Release release() {
-      return fault.kind().definition().release.orElseThrow();
+      return fault.kind().release().orElseThrow();
     }
   }
 

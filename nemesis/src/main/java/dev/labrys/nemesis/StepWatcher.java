@@ -2,6 +2,9 @@ package dev.labrys.nemesis;
 
 import dev.labrys.cluster.Cluster;
 import dev.labrys.history.record.Entry;
+import dev.labrys.nemesis.fault.Target;
+import dev.labrys.nemesis.plan.Condition;
+import dev.labrys.nemesis.plan.PlanEnvironment;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,5 +1,5 @@
-/// Faults, schedules, plans, and the nemesis that injects them. Start reading at
-/// [dev.labrys.nemesis.Fault].
+/// The nemesis, which injects the faults of a plan into a cluster, and heals them. Start reading at
+/// [dev.labrys.nemesis.Nemesis].
 @NullMarked
 package dev.labrys.nemesis;
 

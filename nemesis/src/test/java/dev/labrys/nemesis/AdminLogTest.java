@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
+import dev.labrys.nemesis.plan.Plan;
 import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.SimTimeline;
 import dev.labrys.simulator.Simulation;

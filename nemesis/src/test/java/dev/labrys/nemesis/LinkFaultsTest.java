@@ -6,6 +6,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.node.Envelope;
 import dev.labrys.history.record.node.Observer;
+import dev.labrys.nemesis.plan.Plan;
 import dev.labrys.sdk.node.Output;
 import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.SimTimeline;

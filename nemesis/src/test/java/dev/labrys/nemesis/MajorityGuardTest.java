@@ -7,6 +7,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.FaultPhase;
 import dev.labrys.history.record.NodeState;
+import dev.labrys.nemesis.plan.Plan;
 import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.SimTimeline;
 import dev.labrys.simulator.Simulation;

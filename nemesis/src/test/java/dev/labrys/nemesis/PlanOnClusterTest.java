@@ -12,6 +12,8 @@ import dev.labrys.history.record.FaultPhase;
 import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.node.Observer;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.plan.Plan;
 import dev.labrys.raft.sim.SimulatedRaft;
 import dev.labrys.simulator.SimClient;
 import dev.labrys.simulator.SimCluster;

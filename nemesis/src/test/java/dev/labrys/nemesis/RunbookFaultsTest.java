@@ -16,6 +16,8 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.FaultPhase;
 import dev.labrys.history.record.NodeState;
+import dev.labrys.nemesis.fault.FaultKind;
+import dev.labrys.nemesis.plan.Plan;
 import dev.labrys.simulator.SimCluster;
 import dev.labrys.simulator.SimTimeline;
 import dev.labrys.simulator.Simulation;

@@ -1,13 +1,19 @@
 package dev.labrys.nemesis;
 
 import dev.labrys.history.Seed;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.plan.Condition;
+import dev.labrys.nemesis.plan.Plan;
+import dev.labrys.nemesis.plan.PlanEnvironment;
+import dev.labrys.nemesis.plan.PlanInterpreter;
+import dev.labrys.nemesis.plan.TimedFault;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
 /// Records the faults of a plan as a schedule, for plans without conditions.
-final class ScheduleRecorder implements PlanEnvironment {
+public final class ScheduleRecorder implements PlanEnvironment {
   private final PriorityQueue<Task> tasks =
       new PriorityQueue<>(
           Comparator.comparingLong(Task::timeNanos).thenComparingLong(Task::number));
@@ -20,7 +26,7 @@ final class ScheduleRecorder implements PlanEnvironment {
   private record Task(long timeNanos, long number, Runnable action) {}
 
   /// Returns the schedule of `plan`, which must have no conditions.
-  static Plan record(Plan plan, Seed seed) {
+  public static Plan record(Plan plan, Seed seed) {
     ScheduleRecorder recorder = new ScheduleRecorder();
     new PlanInterpreter(plan, seed, recorder).begin();
     return recorder.finish();

@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.labrys.history.Seed;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.TimeRange;
+import dev.labrys.nemesis.plan.Plan;
+import dev.labrys.nemesis.plan.RandomFaults;
+import dev.labrys.nemesis.plan.TimedFault;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package dev.labrys.simulator;
 
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.labrys.simulator;
 
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.history.record.node.LimitException;

@@ -177,8 +177,10 @@ public record Trace(Consumer<Trace.Line> lines, Predicate<Output> isShown) imple
       case Event.Restore(long index) -> at("restore", index);
       case Event.Digest(long index, long hash) ->
           at("digest", index).with("hash", Long.toHexString(hash));
-      case Event.Read(long request, long index) when index == Event.Read.UNKNOWN_INDEX -> new Content("read").with("id", request);
-      case Event.Read(long request, long index) -> new Content("read").with("id", request).with("index", index);
+      case Event.Read(long request, long index) when index == Event.Read.UNKNOWN_INDEX ->
+          new Content("read").with("id", request);
+      case Event.Read(long request, long index) ->
+          new Content("read").with("id", request).with("index", index);
       case Event.Execute(long session, long sequence, long index) ->
           at("execute", index).with("session", session).with("sequence", sequence);
       case Event.Violation(String property, String evidence) ->

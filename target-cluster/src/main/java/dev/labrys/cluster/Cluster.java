@@ -1,5 +1,6 @@
 package dev.labrys.cluster;
 
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.cluster.watch.NodeLog;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;

@@ -2,6 +2,7 @@ package dev.labrys.cluster;
 
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.time.Ticker;
 import dev.labrys.history.record.FaultEffect;
 import java.io.Closeable;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.labrys.workload;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.Reply;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.Outcome;
 import java.time.Duration;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.labrys.workload;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Reply;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

@@ -4,7 +4,7 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Reply;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.atIndex;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
-import dev.labrys.cluster.RealTimeline;
 import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.time.RealTimeline;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;

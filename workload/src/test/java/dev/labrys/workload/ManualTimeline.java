@@ -1,6 +1,6 @@
 package dev.labrys.workload;
 
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.PriorityQueue;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.AsyncClient;
-import dev.labrys.cluster.RealTimeline;
 import dev.labrys.cluster.Reply;
+import dev.labrys.cluster.time.RealTimeline;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Seed;
 import dev.labrys.history.Value;

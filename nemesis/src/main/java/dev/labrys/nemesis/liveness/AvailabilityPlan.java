@@ -1,15 +1,15 @@
 package dev.labrys.nemesis.liveness;
 
-import static dev.labrys.nemesis.Target.Role.LEADER;
-import static dev.labrys.nemesis.Target.Role.MINORITY_WITHOUT_LEADER;
-import static dev.labrys.nemesis.Target.Role.MINORITY_WITH_LEADER;
+import static dev.labrys.nemesis.fault.Target.Role.LEADER;
+import static dev.labrys.nemesis.fault.Target.Role.MINORITY_WITHOUT_LEADER;
+import static dev.labrys.nemesis.fault.Target.Role.MINORITY_WITH_LEADER;
 
-import dev.labrys.nemesis.Condition;
-import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.FaultKind;
-import dev.labrys.nemesis.Plan;
-import dev.labrys.nemesis.Plan.Step;
-import dev.labrys.nemesis.TimeRange;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.FaultKind;
+import dev.labrys.nemesis.fault.TimeRange;
+import dev.labrys.nemesis.plan.Condition;
+import dev.labrys.nemesis.plan.Plan;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,22 +1,22 @@
 package dev.labrys.nemesis.liveness;
 
-import static dev.labrys.nemesis.FaultOption.DELAY;
-import static dev.labrys.nemesis.FaultOption.DIRECTION;
-import static dev.labrys.nemesis.FaultOption.LINKS;
-import static dev.labrys.nemesis.Target.Role.LEADER;
-import static dev.labrys.nemesis.Target.Role.MINORITY_WITHOUT_LEADER;
+import static dev.labrys.nemesis.fault.FaultOption.DELAY;
+import static dev.labrys.nemesis.fault.FaultOption.DIRECTION;
+import static dev.labrys.nemesis.fault.FaultOption.LINKS;
+import static dev.labrys.nemesis.fault.Target.Role.LEADER;
+import static dev.labrys.nemesis.fault.Target.Role.MINORITY_WITHOUT_LEADER;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.history.record.Tolerance;
-import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.FaultKind;
-import dev.labrys.nemesis.FaultOption;
-import dev.labrys.nemesis.Link;
-import dev.labrys.nemesis.LinkSet;
-import dev.labrys.nemesis.Percentage;
-import dev.labrys.nemesis.Plan;
-import dev.labrys.nemesis.Plan.Step;
-import dev.labrys.nemesis.TimeRange;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.FaultKind;
+import dev.labrys.nemesis.fault.FaultOption;
+import dev.labrys.nemesis.fault.Link;
+import dev.labrys.nemesis.fault.LinkSet;
+import dev.labrys.nemesis.fault.Percentage;
+import dev.labrys.nemesis.fault.TimeRange;
+import dev.labrys.nemesis.plan.Plan;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

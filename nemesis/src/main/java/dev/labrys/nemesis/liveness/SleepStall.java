@@ -1,17 +1,17 @@
 package dev.labrys.nemesis.liveness;
 
 import dev.labrys.cluster.Capabilities;
-import dev.labrys.nemesis.Condition;
-import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.FaultFeasibility;
-import dev.labrys.nemesis.FaultKind;
-import dev.labrys.nemesis.FaultOption;
-import dev.labrys.nemesis.Plan;
-import dev.labrys.nemesis.Plan.Length;
-import dev.labrys.nemesis.Plan.Step;
-import dev.labrys.nemesis.Plan.Task;
-import dev.labrys.nemesis.Target;
-import dev.labrys.nemesis.TimeRange;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.FaultKind;
+import dev.labrys.nemesis.fault.FaultOption;
+import dev.labrys.nemesis.fault.Target;
+import dev.labrys.nemesis.fault.TimeRange;
+import dev.labrys.nemesis.plan.Condition;
+import dev.labrys.nemesis.plan.FaultFeasibility;
+import dev.labrys.nemesis.plan.Plan;
+import dev.labrys.nemesis.plan.Plan.Length;
+import dev.labrys.nemesis.plan.Plan.Step;
+import dev.labrys.nemesis.plan.Plan.Task;
 import java.time.Duration;
 import java.util.List;
 

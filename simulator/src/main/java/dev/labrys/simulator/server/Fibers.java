@@ -1,7 +1,7 @@
 package dev.labrys.simulator.server;
 
-import dev.labrys.cluster.Ticker;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Ticker;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.simulator.SimTimeline;
 import dev.labrys.simulator.Simulation;
 import java.time.Duration;

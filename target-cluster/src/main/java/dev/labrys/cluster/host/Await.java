@@ -1,7 +1,7 @@
 package dev.labrys.cluster.host;
 
-import dev.labrys.cluster.Ticker;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Ticker;
+import dev.labrys.cluster.time.Timeline;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.labrys.cluster.host;
 
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.labrys.cluster.keyvalue;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Reply;
-import dev.labrys.cluster.Ticker;
+import dev.labrys.cluster.time.Ticker;
 import dev.labrys.history.PublicApi;
 import java.io.IOException;
 import java.time.Duration;

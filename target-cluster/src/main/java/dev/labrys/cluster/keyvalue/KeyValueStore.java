@@ -1,6 +1,6 @@
 package dev.labrys.cluster.keyvalue;
 
-import dev.labrys.cluster.Ticker;
+import dev.labrys.cluster.time.Ticker;
 import dev.labrys.history.PublicApi;
 import java.io.IOException;
 import java.time.Duration;

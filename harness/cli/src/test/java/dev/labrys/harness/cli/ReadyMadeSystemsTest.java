@@ -13,7 +13,7 @@ import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.Systems;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.simulator.Trace;
 import dev.labrys.simulator.jvm.JvmRuntime;

@@ -10,7 +10,7 @@ import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.cluster.config.RecordField;
 import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.harness.systemfile.Roles;
-import dev.labrys.harness.systemfile.Setting;
+import dev.labrys.harness.systemfile.settings.Setting;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import java.io.IOException;
 import java.nio.file.Files;

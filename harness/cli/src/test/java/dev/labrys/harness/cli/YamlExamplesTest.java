@@ -12,7 +12,7 @@ import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.suite.Suite;
 import dev.labrys.harness.systemfile.Systems;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

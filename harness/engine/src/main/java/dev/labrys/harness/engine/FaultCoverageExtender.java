@@ -2,13 +2,13 @@ package dev.labrys.harness.engine;
 
 import dev.labrys.checker.run.coverage.FailoverCoverage;
 import dev.labrys.checker.run.coverage.FaultCoverage;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.RunEvents;
-import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultIncident;
 import dev.labrys.nemesis.Nemesis;
-import dev.labrys.nemesis.RandomFaults;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.plan.RandomFaults;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;

@@ -7,7 +7,7 @@ import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.harness.engine.audit.Connector;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.ReplicaHash;

@@ -2,6 +2,8 @@ package dev.labrys.harness.engine;
 
 import dev.labrys.checker.run.raft.RaftCheck;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.harness.engine.observer.DeclaredFeatureRecorder;
+import dev.labrys.harness.engine.observer.SnapshotAndLossRecorder;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunRecorder;

@@ -8,7 +8,7 @@ import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Program;
-import dev.labrys.cluster.RealTimeline;
+import dev.labrys.cluster.time.RealTimeline;
 import dev.labrys.cluster.watch.StartupExitException;
 import dev.labrys.harness.engine.audit.Connector;
 import dev.labrys.harness.engine.host.HostMonitor;

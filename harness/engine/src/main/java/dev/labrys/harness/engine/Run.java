@@ -5,11 +5,12 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Reply;
-import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.harness.engine.audit.Audit;
 import dev.labrys.harness.engine.audit.Connector;
+import dev.labrys.harness.engine.observer.ClusterMonitor;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.ExperimentFile;
 import dev.labrys.harness.engine.spec.HuntContext;
@@ -23,8 +24,8 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.nemesis.Nemesis;
-import dev.labrys.nemesis.Plan;
-import dev.labrys.nemesis.RandomFaults;
+import dev.labrys.nemesis.plan.Plan;
+import dev.labrys.nemesis.plan.RandomFaults;
 import dev.labrys.simulator.Simulation;
 import dev.labrys.simulator.Trace;
 import dev.labrys.workload.ClientPool;
@@ -476,7 +477,8 @@ public final class Run {
     /// Records what the checks must find in this run, besides the absence of violations.
     private void recordDemands(FaultPlan faults) {
       if (experiment.nemesis().demands().contains(Experiment.Demand.EVERY_FAULT)) {
-        recorder.record(new Entry.FaultsRequired(List.copyOf(faults.plan().faultsByName().keySet())));
+        recorder.record(
+            new Entry.FaultsRequired(List.copyOf(faults.plan().faultsByName().keySet())));
       }
       if (faults.losesMinority()) {
         recorder.record(new Entry.MinorityLossPlanned());

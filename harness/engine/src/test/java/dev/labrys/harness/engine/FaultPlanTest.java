@@ -9,7 +9,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.Timed;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

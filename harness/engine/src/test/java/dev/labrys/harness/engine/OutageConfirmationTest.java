@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunRecorder;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

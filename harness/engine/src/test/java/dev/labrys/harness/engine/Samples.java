@@ -5,7 +5,7 @@ import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.time.Duration;
 
 /// Experiments for tests.

@@ -7,7 +7,7 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.Entry;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

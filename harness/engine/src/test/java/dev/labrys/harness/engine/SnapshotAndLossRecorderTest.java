@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.labrys.checker.run.coverage.Coverage;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.harness.engine.observer.SnapshotAndLossRecorder;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.RunRecorder;

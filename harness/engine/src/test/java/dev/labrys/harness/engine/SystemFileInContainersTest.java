@@ -20,7 +20,7 @@ import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.NodePeriod;
 import dev.labrys.history.record.RecordedFault;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import dev.labrys.checker.run.Symptom;
 import dev.labrys.checker.run.review.WorkloadExamination;
 import dev.labrys.cluster.AsyncClient;
 import dev.labrys.cluster.Reply;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;

@@ -12,7 +12,7 @@ import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.ExperimentFile;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.history.Event;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

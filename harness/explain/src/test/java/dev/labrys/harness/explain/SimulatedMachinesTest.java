@@ -11,7 +11,7 @@ import dev.labrys.harness.engine.SimulatedRun;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.report.RunReport;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

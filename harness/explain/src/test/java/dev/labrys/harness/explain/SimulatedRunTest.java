@@ -21,7 +21,7 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.node.Observer;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import dev.labrys.sdk.node.Event;
 import dev.labrys.sdk.node.Output;
 import java.io.IOException;

@@ -22,7 +22,7 @@ import dev.labrys.harness.suite.results.CampaignScope;
 import dev.labrys.harness.suite.results.Part;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Guarantee;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

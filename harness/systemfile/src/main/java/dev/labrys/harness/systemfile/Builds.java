@@ -11,6 +11,7 @@ import dev.labrys.harness.systemfile.artifacts.BuildMode;
 import dev.labrys.harness.systemfile.artifacts.MavenLibraries;
 import dev.labrys.harness.systemfile.artifacts.Memo;
 import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
+import dev.labrys.harness.systemfile.settings.SelectedReleases;
 import dev.labrys.simulator.api.SimulatedSystem;
 import dev.labrys.simulator.jvm.JavaCommand;
 import dev.labrys.simulator.jvm.JvmRuntime;

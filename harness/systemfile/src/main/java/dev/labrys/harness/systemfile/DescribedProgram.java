@@ -23,6 +23,7 @@ import dev.labrys.cluster.keyvalue.line.LineStatus;
 import dev.labrys.cluster.keyvalue.line.LineStore;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.harness.systemfile.access.HttpProxies;
+import dev.labrys.harness.systemfile.settings.SelectedReleases;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.ReplicaHash;
 import dev.labrys.history.record.Topology;

@@ -3,6 +3,7 @@ package dev.labrys.harness.systemfile;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.systemfile.artifacts.BuildMode;
 import dev.labrys.harness.systemfile.artifacts.Memo;
+import dev.labrys.harness.systemfile.settings.Setting;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Output;

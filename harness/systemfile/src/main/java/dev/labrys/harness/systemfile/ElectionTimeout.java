@@ -4,6 +4,7 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
+import dev.labrys.harness.systemfile.settings.DeclaredSettings;
 import java.time.Duration;
 import java.util.Set;
 import java.util.regex.Matcher;

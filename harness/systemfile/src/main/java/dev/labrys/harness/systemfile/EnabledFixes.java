@@ -2,6 +2,7 @@ package dev.labrys.harness.systemfile;
 
 import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.harness.systemfile.settings.Setting;
 import dev.labrys.sdk.internal.FixSwitches;
 import java.util.Collections;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.labrys.harness.systemfile;
 import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.cluster.config.YamlReader;
+import dev.labrys.harness.systemfile.settings.SelectedReleases;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -12,6 +12,8 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.harness.systemfile.access.HttpProxies;
 import dev.labrys.harness.systemfile.artifacts.BuildCommands;
+import dev.labrys.harness.systemfile.settings.SelectedReleases;
+import dev.labrys.harness.systemfile.settings.Setting;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

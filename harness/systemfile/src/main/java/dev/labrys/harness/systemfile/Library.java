@@ -4,6 +4,7 @@ import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.Doc;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.systemfile.artifacts.BuildCommands;
+import dev.labrys.harness.systemfile.settings.DeclaredSettings;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;

@@ -11,6 +11,8 @@ import dev.labrys.cluster.config.Yaml;
 import dev.labrys.cluster.config.YamlFields;
 import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
+import dev.labrys.harness.systemfile.settings.SelectedReleases;
+import dev.labrys.harness.systemfile.settings.SettingValues;
 import dev.labrys.history.record.FaultEffect;
 import java.time.Duration;
 import java.util.Collections;

@@ -15,6 +15,8 @@ import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
 import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
+import dev.labrys.harness.systemfile.settings.DeclaredSettings;
+import dev.labrys.harness.systemfile.settings.Setting;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Topology;
 import dev.labrys.simulator.api.SimulatedSystem;

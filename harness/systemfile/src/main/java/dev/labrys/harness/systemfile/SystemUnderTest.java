@@ -17,6 +17,8 @@ import dev.labrys.cluster.container.ComposeSpec;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.membership.MemberRejoins;
 import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
+import dev.labrys.harness.systemfile.settings.DeclaredSettings;
+import dev.labrys.harness.systemfile.settings.SelectedReleases;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.record.Tolerance;

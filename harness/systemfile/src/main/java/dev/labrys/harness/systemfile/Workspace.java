@@ -12,6 +12,7 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.keyvalue.line.SocketDialer;
 import dev.labrys.harness.systemfile.artifacts.BuildMode;
 import dev.labrys.harness.systemfile.artifacts.Memo;
+import dev.labrys.harness.systemfile.settings.SelectedReleases;
 import dev.labrys.simulator.api.InProcessFactory;
 import dev.labrys.simulator.api.SimulatedSystem;
 import dev.labrys.simulator.jvm.JvmRuntime;

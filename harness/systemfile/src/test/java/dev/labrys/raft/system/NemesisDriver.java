@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.RealTimeline;
+import dev.labrys.cluster.time.RealTimeline;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.FaultPhase;
 import dev.labrys.history.record.NodeState;
-import dev.labrys.nemesis.Fault;
 import dev.labrys.nemesis.FaultIncident;
 import dev.labrys.nemesis.Nemesis;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.plan.Plan;
 import dev.labrys.nemesis.proxy.EmbeddedProxies;
 import java.io.IOException;
 import java.util.List;

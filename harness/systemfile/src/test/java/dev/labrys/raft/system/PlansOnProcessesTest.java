@@ -11,7 +11,7 @@ import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.Setup;
 import dev.labrys.nemesis.Nemesis;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import dev.labrys.nemesis.proxy.EmbeddedProxies;
 import dev.labrys.raft.mutant.RaftSetup;
 import dev.labrys.raft.sim.SimulatedRaft;

@@ -186,7 +186,8 @@ public final class OutputCodec {
       case "apply" -> new Event.Apply(line.number(), line.number());
       case "restore" -> new Event.Restore(line.number());
       case "digest" -> new Event.Digest(line.number(), line.number());
-      case "read" -> new Event.Read(line.number(), line.hasWord() ? line.number() : Event.Read.UNKNOWN_INDEX);
+      case "read" ->
+          new Event.Read(line.number(), line.hasWord() ? line.number() : Event.Read.UNKNOWN_INDEX);
       case "execute" -> new Event.Execute(line.number(), line.number(), line.number());
       case "violation" -> new Event.Violation(line.word().replace('_', ' '), line.text());
       default -> throw new IllegalArgumentException("unknown output");

@@ -109,7 +109,7 @@ final class CodecTest {
             new Event.Restore(9),
             new Event.Digest(10, Long.MAX_VALUE),
             new Event.Read(11),
- new Event.Read(11, 4),
+            new Event.Read(11, 4),
             new Event.Execute(12, 13, 14),
             new Event.Violation("Lease Safety", "it expired"));
     assertHasEveryType(outputs, Output.class);

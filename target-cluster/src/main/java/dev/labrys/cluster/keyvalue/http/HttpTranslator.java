@@ -1,12 +1,12 @@
 package dev.labrys.cluster.keyvalue.http;
 
 import dev.labrys.cluster.Address;
-import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.keyvalue.MalformedReplyException;
 import dev.labrys.cluster.keyvalue.NotDoneException;
 import dev.labrys.cluster.keyvalue.line.Dialer;
 import dev.labrys.cluster.keyvalue.line.LineConnection;
+import dev.labrys.cluster.time.Ticker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -1,8 +1,8 @@
 package dev.labrys.cluster.keyvalue.line;
 
 import dev.labrys.cluster.Address;
-import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.keyvalue.NotDoneException;
+import dev.labrys.cluster.time.Ticker;
 import java.io.IOException;
 import java.util.function.Predicate;
 

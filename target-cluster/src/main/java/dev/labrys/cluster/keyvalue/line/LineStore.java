@@ -2,10 +2,10 @@ package dev.labrys.cluster.keyvalue.line;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Client;
-import dev.labrys.cluster.Ticker;
 import dev.labrys.cluster.keyvalue.KeyValueStore;
 import dev.labrys.cluster.keyvalue.MalformedReplyException;
 import dev.labrys.cluster.keyvalue.NotDoneException;
+import dev.labrys.cluster.time.Ticker;
 import dev.labrys.history.record.FailureReason;
 import java.io.IOException;
 import java.time.Duration;

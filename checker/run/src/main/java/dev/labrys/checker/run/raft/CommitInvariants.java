@@ -244,7 +244,8 @@ final class CommitInvariants {
               .about(index));
     }
     IntPredicate isLeader = voter -> voter == node.number();
-    IntPredicate hasAcknowledged = isLeader.or(voter -> logs.mayHaveAcknowledged(node, voter, entry));
+    IntPredicate hasAcknowledged =
+        isLeader.or(voter -> logs.mayHaveAcknowledged(node, voter, entry));
     if (!isCommitQuorum(node, hasStored)) {
       List<NodeView> replicas =
           nodes.stream().filter(each -> logs.isReplica(node, each, entry)).toList();
@@ -265,7 +266,9 @@ final class CommitInvariants {
                           node,
                           term,
                           entry,
-                          nodes.stream().filter(each -> hasAcknowledged.test(each.number())).toList(),
+                          nodes.stream()
+                              .filter(each -> hasAcknowledged.test(each.number()))
+                              .toList(),
                           node.describeVoters()),
                   node)
               .about(index));

@@ -278,8 +278,8 @@ final class LogInvariants {
     }
   }
 
-  /// Returns whether `node` is a replica of an entry. Without a global order, only what `leader` has
-  /// received shows that.
+  /// Returns whether `node` is a replica of an entry. Without a global order, only what `leader`
+  /// has received shows that.
   boolean isReplica(NodeView leader, NodeView node, Position entry) {
     return isOrdered || node.equals(leader)
         ? hasStored(node, entry)

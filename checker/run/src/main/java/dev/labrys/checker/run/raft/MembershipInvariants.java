@@ -1,5 +1,4 @@
 package dev.labrys.checker.run.raft;
-import java.util.function.Function;
 
 import dev.labrys.history.record.node.AdapterException;
 import dev.labrys.sdk.node.Event;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -236,7 +236,8 @@ final class MembershipInvariants {
     Position change = latest(leader, leader.log.lastIndex());
     while (change.index() > stable.index()) {
       Position previous = latest(leader, change.index() - 1);
-      IntPredicate lacksIt = replicas.apply(change.index() < entry.index() ? change : entry).negate();
+      IntPredicate lacksIt =
+          replicas.apply(change.index() < entry.index() ? change : entry).negate();
       if (previous.index() < entry.index()
           && isDeclared(previous)
           && NodeView.isQuorum(members(previous), lacksIt)) {

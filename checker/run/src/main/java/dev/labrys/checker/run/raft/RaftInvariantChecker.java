@@ -82,7 +82,8 @@ public final class RaftInvariantChecker implements Observer {
     this.logs = new LogInvariants(features, elections, committed, waivers);
     this.memberships =
         new MembershipInvariants(features, members, names.size(), committed, waivers);
-    this.commits = new CommitInvariants(features, nodes, elections, logs, memberships, committed, waivers);
+    this.commits =
+        new CommitInvariants(features, nodes, elections, logs, memberships, committed, waivers);
     this.reads = new ReadQuorumCheck(nodes, waivers);
     this.promises =
         features.containsAll(Set.of(Feature.ACKNOWLEDGMENTS, Feature.PROCESS)) && reportsOnlyVotes()

@@ -2,7 +2,6 @@ package dev.labrys.harness.cli.machine;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Deployment;
-import dev.labrys.cluster.Timeline;
 import dev.labrys.cluster.container.ContainerLeftovers;
 import dev.labrys.cluster.container.ContainersUnavailable;
 import dev.labrys.cluster.container.Engine;
@@ -18,6 +17,7 @@ import dev.labrys.cluster.host.TryAll;
 import dev.labrys.cluster.process.NetworkLeftovers;
 import dev.labrys.cluster.process.ProcessLeftovers;
 import dev.labrys.cluster.process.RemoteHost;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.harness.cli.run.ExistingClusterInspector;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.ErrorDiagnosis;

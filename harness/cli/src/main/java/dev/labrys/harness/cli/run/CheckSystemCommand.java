@@ -31,7 +31,7 @@ import dev.labrys.harness.search.campaign.Tally;
 import dev.labrys.harness.search.hunt.Hunt;
 import dev.labrys.harness.suite.MatrixCell;
 import dev.labrys.harness.systemfile.ControlExperiment;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;

@@ -3,11 +3,11 @@ package dev.labrys.harness.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.harness.cli.terminal.CommandLineResult;
-import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.FaultKind;
-import dev.labrys.nemesis.Plan;
-import dev.labrys.nemesis.TimeRange;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.FaultKind;
+import dev.labrys.nemesis.fault.TimeRange;
 import dev.labrys.nemesis.liveness.AvailabilityPlan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

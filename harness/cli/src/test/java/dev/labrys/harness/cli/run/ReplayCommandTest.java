@@ -20,7 +20,7 @@ import dev.labrys.harness.engine.store.RunStore;
 import dev.labrys.harness.engine.store.UntrustedOptions;
 import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

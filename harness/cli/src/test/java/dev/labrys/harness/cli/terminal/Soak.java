@@ -7,7 +7,7 @@ import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.harness.engine.store.RunStore;
 import dev.labrys.harness.suite.results.IndexRowUpdater;
 import dev.labrys.history.Seed;
-import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.fault.FaultKind;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.RandomAccessFile;

@@ -7,7 +7,7 @@ import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.Value;
 import dev.labrys.history.io.Recorder;

@@ -1,7 +1,7 @@
 package dev.labrys.harness.engine.audit;
 
 import dev.labrys.checker.run.excuse.HostStalls;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.record.AuditStep;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunEvents;

@@ -6,7 +6,7 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.Seed;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import dev.labrys.workload.Generator;
 import dev.labrys.workload.Pace;
 import dev.labrys.workload.WorkloadPlan;

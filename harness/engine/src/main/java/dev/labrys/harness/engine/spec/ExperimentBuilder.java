@@ -9,7 +9,7 @@ import dev.labrys.harness.engine.spec.Experiment.NemesisPlan;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.Seed;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

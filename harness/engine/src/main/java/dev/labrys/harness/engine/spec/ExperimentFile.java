@@ -10,7 +10,7 @@ import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.cluster.process.RemoteHost;
 import dev.labrys.harness.systemfile.artifacts.UserJavaCode;
 import dev.labrys.harness.systemfile.settings.TestSettings;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

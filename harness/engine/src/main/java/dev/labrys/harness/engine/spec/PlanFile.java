@@ -2,7 +2,7 @@ package dev.labrys.harness.engine.spec;
 
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.TextFiles;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.RunEvents;
-import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.fault.FaultKind;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;

@@ -13,7 +13,7 @@ import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunFiles;
 import dev.labrys.history.record.RunRecord;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;

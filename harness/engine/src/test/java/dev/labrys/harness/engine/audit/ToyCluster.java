@@ -11,7 +11,7 @@ import dev.labrys.cluster.NodeAction;
 import dev.labrys.cluster.NodeConditions;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Reply;
-import dev.labrys.cluster.Timeline;
+import dev.labrys.cluster.time.Timeline;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.AuditStep;

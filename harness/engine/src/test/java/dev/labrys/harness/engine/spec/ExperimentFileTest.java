@@ -7,7 +7,7 @@ import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
 import dev.labrys.harness.engine.Samples;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

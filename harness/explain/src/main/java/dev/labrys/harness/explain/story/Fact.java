@@ -4,7 +4,7 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Tactic;
 import dev.labrys.history.Operation;
 import dev.labrys.history.record.RecordedFault;
-import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.fault.Fault;
 import dev.labrys.sdk.node.Summary;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.Timed;
-import dev.labrys.nemesis.FaultKind;
+import dev.labrys.nemesis.fault.FaultKind;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.sdk.node.Input;
 import dev.labrys.sdk.node.Summary;

@@ -1,7 +1,7 @@
 package dev.labrys.harness.explain.story;
 
 import dev.labrys.history.record.RecordedFault;
-import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.fault.Fault;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -17,7 +17,7 @@ import dev.labrys.harness.explain.Reports;
 import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.StoryText;
 import dev.labrys.history.record.RunFiles;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import dev.labrys.cluster.Settings;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.plan.Plan;
 import java.util.List;
 import java.util.stream.IntStream;
 

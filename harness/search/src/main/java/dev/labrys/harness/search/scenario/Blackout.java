@@ -1,15 +1,15 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.nemesis.FaultKind.KILL;
-import static dev.labrys.nemesis.FaultKind.POWER_LOSS;
-import static dev.labrys.nemesis.Target.Role.ALL;
-import static dev.labrys.nemesis.Target.Role.MAJORITY;
-import static dev.labrys.nemesis.Target.Role.ONE;
+import static dev.labrys.nemesis.fault.FaultKind.KILL;
+import static dev.labrys.nemesis.fault.FaultKind.POWER_LOSS;
+import static dev.labrys.nemesis.fault.Target.Role.ALL;
+import static dev.labrys.nemesis.fault.Target.Role.MAJORITY;
+import static dev.labrys.nemesis.fault.Target.Role.ONE;
 
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.nemesis.FaultKind;
-import dev.labrys.nemesis.Plan.Step;
-import dev.labrys.nemesis.TimeRange;
+import dev.labrys.nemesis.fault.FaultKind;
+import dev.labrys.nemesis.fault.TimeRange;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -3,7 +3,7 @@ package dev.labrys.harness.search.scenario;
 import static dev.labrys.harness.search.scenario.ScenarioSteps.batch;
 
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.nemesis.FaultKind.SPLIT;
-import static dev.labrys.nemesis.FaultOption.LAYOUT;
-import static dev.labrys.nemesis.FaultOption.TARGET;
-import static dev.labrys.nemesis.SplitLayout.HALVES;
-import static dev.labrys.nemesis.Target.Role.ALL;
-import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
-import static dev.labrys.nemesis.Target.Role.MAJORITY;
+import static dev.labrys.nemesis.fault.FaultKind.SPLIT;
+import static dev.labrys.nemesis.fault.FaultOption.LAYOUT;
+import static dev.labrys.nemesis.fault.FaultOption.TARGET;
+import static dev.labrys.nemesis.fault.SplitLayout.HALVES;
+import static dev.labrys.nemesis.fault.Target.Role.ALL;
+import static dev.labrys.nemesis.fault.Target.Role.FOLLOWERS;
+import static dev.labrys.nemesis.fault.Target.Role.MAJORITY;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
@@ -16,11 +16,11 @@ import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.Tolerance;
-import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.FaultFeasibility;
-import dev.labrys.nemesis.FaultKind;
-import dev.labrys.nemesis.FaultOption;
-import dev.labrys.nemesis.Target;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.FaultKind;
+import dev.labrys.nemesis.fault.FaultOption;
+import dev.labrys.nemesis.fault.Target;
+import dev.labrys.nemesis.plan.FaultFeasibility;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;

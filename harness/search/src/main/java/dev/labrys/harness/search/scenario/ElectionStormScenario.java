@@ -2,21 +2,21 @@ package dev.labrys.harness.search.scenario;
 
 import static dev.labrys.harness.search.scenario.ScenarioSteps.begin;
 import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
-import static dev.labrys.nemesis.FaultKind.CRASH;
-import static dev.labrys.nemesis.FaultKind.UNRELIABLE;
-import static dev.labrys.nemesis.FaultOption.AFTER;
-import static dev.labrys.nemesis.FaultOption.DELAY_RANGE;
-import static dev.labrys.nemesis.FaultOption.DROP;
-import static dev.labrys.nemesis.FaultOption.DUPLICATE;
-import static dev.labrys.nemesis.FaultOption.LOSS;
-import static dev.labrys.nemesis.Target.Role.ALL;
-import static dev.labrys.nemesis.Target.Role.ONE;
+import static dev.labrys.nemesis.fault.FaultKind.CRASH;
+import static dev.labrys.nemesis.fault.FaultKind.UNRELIABLE;
+import static dev.labrys.nemesis.fault.FaultOption.AFTER;
+import static dev.labrys.nemesis.fault.FaultOption.DELAY_RANGE;
+import static dev.labrys.nemesis.fault.FaultOption.DROP;
+import static dev.labrys.nemesis.fault.FaultOption.DUPLICATE;
+import static dev.labrys.nemesis.fault.FaultOption.LOSS;
+import static dev.labrys.nemesis.fault.Target.Role.ALL;
+import static dev.labrys.nemesis.fault.Target.Role.ONE;
 
 import dev.labrys.cluster.CrashTrigger;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.Percentage;
-import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.Percentage;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,24 +2,24 @@ package dev.labrys.harness.search.scenario;
 
 import static dev.labrys.harness.search.scenario.ScenarioSteps.batch;
 import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
-import static dev.labrys.nemesis.FaultKind.DEMOTE;
-import static dev.labrys.nemesis.FaultKind.DISK_SLOW;
-import static dev.labrys.nemesis.FaultKind.POWER_LOSS;
-import static dev.labrys.nemesis.FaultKind.REMOVE;
-import static dev.labrys.nemesis.FaultOption.DELAY;
-import static dev.labrys.nemesis.Target.Role.ALL;
-import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
-import static dev.labrys.nemesis.Target.Role.LEADER;
-import static dev.labrys.nemesis.Target.Role.MINORITY;
-import static dev.labrys.nemesis.Target.Role.ONE;
+import static dev.labrys.nemesis.fault.FaultKind.DEMOTE;
+import static dev.labrys.nemesis.fault.FaultKind.DISK_SLOW;
+import static dev.labrys.nemesis.fault.FaultKind.POWER_LOSS;
+import static dev.labrys.nemesis.fault.FaultKind.REMOVE;
+import static dev.labrys.nemesis.fault.FaultOption.DELAY;
+import static dev.labrys.nemesis.fault.Target.Role.ALL;
+import static dev.labrys.nemesis.fault.Target.Role.FOLLOWERS;
+import static dev.labrys.nemesis.fault.Target.Role.LEADER;
+import static dev.labrys.nemesis.fault.Target.Role.MINORITY;
+import static dev.labrys.nemesis.fault.Target.Role.ONE;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Tactic;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.FaultKind;
-import dev.labrys.nemesis.Plan.Step;
-import dev.labrys.nemesis.Target;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.FaultKind;
+import dev.labrys.nemesis.fault.Target;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,16 +3,16 @@ package dev.labrys.harness.search.scenario;
 import static dev.labrys.harness.search.scenario.ScenarioSteps.begin;
 import static dev.labrys.harness.search.scenario.ScenarioSteps.delay;
 import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
-import static dev.labrys.nemesis.FaultKind.KILL;
-import static dev.labrys.nemesis.FaultKind.SNAPSHOT;
-import static dev.labrys.nemesis.Target.Role.ALL;
-import static dev.labrys.nemesis.Target.Role.MINORITY;
-import static dev.labrys.nemesis.Target.Role.MINORITY_WITHOUT_LEADER;
-import static dev.labrys.nemesis.Target.Role.MINORITY_WITH_LEADER;
+import static dev.labrys.nemesis.fault.FaultKind.KILL;
+import static dev.labrys.nemesis.fault.FaultKind.SNAPSHOT;
+import static dev.labrys.nemesis.fault.Target.Role.ALL;
+import static dev.labrys.nemesis.fault.Target.Role.MINORITY;
+import static dev.labrys.nemesis.fault.Target.Role.MINORITY_WITHOUT_LEADER;
+import static dev.labrys.nemesis.fault.Target.Role.MINORITY_WITH_LEADER;
 
 import dev.labrys.cluster.existing.ClusterFile;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.fault.Fault;
 import java.util.List;
 
 /// The scenario in which a minority is down while the others compact their logs. A node that has

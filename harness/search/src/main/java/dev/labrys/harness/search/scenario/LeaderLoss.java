@@ -2,11 +2,11 @@ package dev.labrys.harness.search.scenario;
 
 import static dev.labrys.harness.search.scenario.ScenarioSteps.delay;
 import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
-import static dev.labrys.nemesis.FaultKind.ISOLATE;
-import static dev.labrys.nemesis.FaultKind.KILL;
-import static dev.labrys.nemesis.FaultKind.PAUSE;
-import static dev.labrys.nemesis.Target.Role.LEADER;
-import static dev.labrys.nemesis.Target.Role.MINORITY_WITH_LEADER;
+import static dev.labrys.nemesis.fault.FaultKind.ISOLATE;
+import static dev.labrys.nemesis.fault.FaultKind.KILL;
+import static dev.labrys.nemesis.fault.FaultKind.PAUSE;
+import static dev.labrys.nemesis.fault.Target.Role.LEADER;
+import static dev.labrys.nemesis.fault.Target.Role.MINORITY_WITH_LEADER;
 
 import java.util.List;
 

@@ -1,18 +1,18 @@
 package dev.labrys.harness.search.scenario;
 
 import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
-import static dev.labrys.nemesis.FaultKind.DISK_STALL;
-import static dev.labrys.nemesis.FaultKind.ISOLATE;
-import static dev.labrys.nemesis.FaultKind.KILL;
-import static dev.labrys.nemesis.Target.Role.ACTOR;
-import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
-import static dev.labrys.nemesis.Target.Role.LEADER;
-import static dev.labrys.nemesis.Target.Role.MINORITY;
+import static dev.labrys.nemesis.fault.FaultKind.DISK_STALL;
+import static dev.labrys.nemesis.fault.FaultKind.ISOLATE;
+import static dev.labrys.nemesis.fault.FaultKind.KILL;
+import static dev.labrys.nemesis.fault.Target.Role.ACTOR;
+import static dev.labrys.nemesis.fault.Target.Role.FOLLOWERS;
+import static dev.labrys.nemesis.fault.Target.Role.LEADER;
+import static dev.labrys.nemesis.fault.Target.Role.MINORITY;
 
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.node.Situation;
-import dev.labrys.nemesis.Condition;
-import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.plan.Condition;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.List;
 
 /// The scenario in which all followers fail, and other faults interrupt their recovery. A leader

@@ -2,15 +2,15 @@ package dev.labrys.harness.search.scenario;
 
 import static dev.labrys.harness.search.scenario.ScenarioSteps.batch;
 import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
-import static dev.labrys.nemesis.FaultKind.REMOVE;
-import static dev.labrys.nemesis.Target.Role.LEADER;
-import static dev.labrys.nemesis.Target.Role.ONE;
+import static dev.labrys.nemesis.fault.FaultKind.REMOVE;
+import static dev.labrys.nemesis.fault.Target.Role.LEADER;
+import static dev.labrys.nemesis.fault.Target.Role.ONE;
 
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.Tolerance;
-import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.Plan.Step;
-import dev.labrys.nemesis.Target;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.Target;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.labrys.harness.search.scenario;
 
-import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,16 +2,16 @@ package dev.labrys.harness.search.scenario;
 
 import static dev.labrys.harness.search.scenario.ScenarioSteps.batch;
 import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
-import static dev.labrys.nemesis.FaultKind.DEMOTE;
-import static dev.labrys.nemesis.FaultKind.REMOVE;
-import static dev.labrys.nemesis.Target.Role.ONE;
+import static dev.labrys.nemesis.fault.FaultKind.DEMOTE;
+import static dev.labrys.nemesis.fault.FaultKind.REMOVE;
+import static dev.labrys.nemesis.fault.Target.Role.ONE;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Tactic;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.Tolerance;
-import dev.labrys.nemesis.Plan.Step;
-import dev.labrys.nemesis.Target;
+import dev.labrys.nemesis.fault.Target;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

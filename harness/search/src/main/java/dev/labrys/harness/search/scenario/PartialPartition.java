@@ -1,7 +1,7 @@
 package dev.labrys.harness.search.scenario;
 
 import dev.labrys.history.record.Tolerance;
-import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.List;
 
 /// The scenario in which a minority stays down, or connected in only one direction. The majority

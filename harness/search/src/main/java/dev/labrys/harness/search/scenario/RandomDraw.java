@@ -1,7 +1,7 @@
 package dev.labrys.harness.search.scenario;
 
-import dev.labrys.nemesis.Percentage;
-import dev.labrys.nemesis.TimeRange;
+import dev.labrys.nemesis.fault.Percentage;
+import dev.labrys.nemesis.fault.TimeRange;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;

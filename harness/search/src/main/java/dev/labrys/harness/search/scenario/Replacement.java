@@ -1,13 +1,13 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.nemesis.FaultKind.REMOVE;
-import static dev.labrys.nemesis.FaultKind.RETIRE;
+import static dev.labrys.nemesis.fault.FaultKind.REMOVE;
+import static dev.labrys.nemesis.fault.FaultKind.RETIRE;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.Tolerance;
-import dev.labrys.nemesis.Plan.Step;
-import dev.labrys.nemesis.Target;
+import dev.labrys.nemesis.fault.Target;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 

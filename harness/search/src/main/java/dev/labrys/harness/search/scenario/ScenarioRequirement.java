@@ -2,7 +2,7 @@ package dev.labrys.harness.search.scenario;
 
 import dev.labrys.cluster.Capability;
 import dev.labrys.history.record.Tolerance;
-import dev.labrys.nemesis.Fault;
+import dev.labrys.nemesis.fault.Fault;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

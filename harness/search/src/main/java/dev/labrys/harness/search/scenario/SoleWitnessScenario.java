@@ -2,23 +2,23 @@ package dev.labrys.harness.search.scenario;
 
 import static dev.labrys.harness.search.scenario.ScenarioSteps.batch;
 import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
-import static dev.labrys.nemesis.FaultKind.ISOLATE;
-import static dev.labrys.nemesis.FaultKind.KILL;
-import static dev.labrys.nemesis.FaultKind.PAUSE;
-import static dev.labrys.nemesis.FaultKind.POWER_LOSS;
-import static dev.labrys.nemesis.Target.Role.ACTOR;
-import static dev.labrys.nemesis.Target.Role.ALL;
-import static dev.labrys.nemesis.Target.Role.LEADER;
-import static dev.labrys.nemesis.Target.Role.MAJORITY;
-import static dev.labrys.nemesis.Target.Role.MINORITY_WITHOUT_LEADER;
+import static dev.labrys.nemesis.fault.FaultKind.ISOLATE;
+import static dev.labrys.nemesis.fault.FaultKind.KILL;
+import static dev.labrys.nemesis.fault.FaultKind.PAUSE;
+import static dev.labrys.nemesis.fault.FaultKind.POWER_LOSS;
+import static dev.labrys.nemesis.fault.Target.Role.ACTOR;
+import static dev.labrys.nemesis.fault.Target.Role.ALL;
+import static dev.labrys.nemesis.fault.Target.Role.LEADER;
+import static dev.labrys.nemesis.fault.Target.Role.MAJORITY;
+import static dev.labrys.nemesis.fault.Target.Role.MINORITY_WITHOUT_LEADER;
 
 import dev.labrys.cluster.NodeId;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.node.Situation;
-import dev.labrys.nemesis.Condition;
-import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.Plan.Step;
-import dev.labrys.nemesis.Target;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.Target;
+import dev.labrys.nemesis.plan.Condition;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,14 +1,14 @@
 package dev.labrys.harness.search.scenario;
 
 import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
-import static dev.labrys.nemesis.FaultKind.ISOLATE;
-import static dev.labrys.nemesis.FaultKind.KILL;
-import static dev.labrys.nemesis.Target.Role.LEADER;
-import static dev.labrys.nemesis.Target.Role.ONE;
+import static dev.labrys.nemesis.fault.FaultKind.ISOLATE;
+import static dev.labrys.nemesis.fault.FaultKind.KILL;
+import static dev.labrys.nemesis.fault.Target.Role.LEADER;
+import static dev.labrys.nemesis.fault.Target.Role.ONE;
 
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.nemesis.FaultKind;
-import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.fault.FaultKind;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.List;
 
 /// The scenario in which nodes that have missed writes return before and after a failover. A node

@@ -2,18 +2,18 @@ package dev.labrys.harness.search.scenario;
 
 import static dev.labrys.harness.search.scenario.ScenarioSteps.delay;
 import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
-import static dev.labrys.nemesis.Fault.Direction.INBOUND;
-import static dev.labrys.nemesis.FaultKind.LATENCY;
-import static dev.labrys.nemesis.FaultKind.PAUSE;
-import static dev.labrys.nemesis.FaultOption.DELAY;
-import static dev.labrys.nemesis.FaultOption.DIRECTION;
-import static dev.labrys.nemesis.FaultOption.JITTER;
-import static dev.labrys.nemesis.Target.Role.ALL;
-import static dev.labrys.nemesis.Target.Role.LEADER;
+import static dev.labrys.nemesis.fault.Fault.Direction.INBOUND;
+import static dev.labrys.nemesis.fault.FaultKind.LATENCY;
+import static dev.labrys.nemesis.fault.FaultKind.PAUSE;
+import static dev.labrys.nemesis.fault.FaultOption.DELAY;
+import static dev.labrys.nemesis.fault.FaultOption.DIRECTION;
+import static dev.labrys.nemesis.fault.FaultOption.JITTER;
+import static dev.labrys.nemesis.fault.Target.Role.ALL;
+import static dev.labrys.nemesis.fault.Target.Role.LEADER;
 
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.nemesis.Fault;
-import dev.labrys.nemesis.Plan.Step;
+import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.nemesis.FaultKind.CUT_CLIENTS;
-import static dev.labrys.nemesis.Target.Role.ALL;
+import static dev.labrys.nemesis.fault.FaultKind.CUT_CLIENTS;
+import static dev.labrys.nemesis.fault.Target.Role.ALL;
 
 import dev.labrys.cluster.Client;
 import dev.labrys.harness.engine.spec.Experiment;

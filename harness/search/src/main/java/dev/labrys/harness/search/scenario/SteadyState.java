@@ -1,10 +1,10 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.nemesis.FaultKind.ISOLATE;
-import static dev.labrys.nemesis.Target.Role.LEADER;
+import static dev.labrys.nemesis.fault.FaultKind.ISOLATE;
+import static dev.labrys.nemesis.fault.Target.Role.LEADER;
 
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.util.List;
 
 /// The scenario that observes a healthy cluster for longer than the recovery bound. Most other

@@ -1,18 +1,18 @@
 package dev.labrys.harness.search.scenario;
 
-import static dev.labrys.nemesis.Target.Role.ALL;
-import static dev.labrys.nemesis.Target.Role.FOLLOWERS;
-import static dev.labrys.nemesis.Target.Role.LEADER;
-import static dev.labrys.nemesis.Target.Role.MAJORITY;
-import static dev.labrys.nemesis.Target.Role.ONE;
+import static dev.labrys.nemesis.fault.Target.Role.ALL;
+import static dev.labrys.nemesis.fault.Target.Role.FOLLOWERS;
+import static dev.labrys.nemesis.fault.Target.Role.LEADER;
+import static dev.labrys.nemesis.fault.Target.Role.MAJORITY;
+import static dev.labrys.nemesis.fault.Target.Role.ONE;
 
 import dev.labrys.cluster.Release;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.Tolerance;
-import dev.labrys.nemesis.FaultKind;
-import dev.labrys.nemesis.Plan;
-import dev.labrys.nemesis.Plan.Step;
-import dev.labrys.nemesis.Target;
+import dev.labrys.nemesis.fault.FaultKind;
+import dev.labrys.nemesis.fault.Target;
+import dev.labrys.nemesis.plan.Plan;
+import dev.labrys.nemesis.plan.Plan.Step;
 import java.util.ArrayList;
 import java.util.List;
 

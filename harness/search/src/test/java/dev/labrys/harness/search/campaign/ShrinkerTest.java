@@ -17,7 +17,7 @@ import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.HuntContext;
 import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.engine.spec.KnownFindings;
-import dev.labrys.nemesis.Plan;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

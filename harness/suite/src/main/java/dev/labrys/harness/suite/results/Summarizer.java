@@ -1,8 +1,8 @@
 package dev.labrys.harness.suite.results;
-import dev.labrys.checker.run.coverage.CoverageEvidence;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.coverage.Coverage;
+import dev.labrys.checker.run.coverage.CoverageEvidence;
 import dev.labrys.checker.run.coverage.CrashPointCoverage;
 import dev.labrys.checker.run.excuse.ContinuationPastViolation;
 import dev.labrys.cluster.Deployment;

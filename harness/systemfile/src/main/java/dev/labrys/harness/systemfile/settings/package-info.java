@@ -1,4 +1,5 @@
-/// The table of the settings of a test, such as its request rate.
+/// The settings of a test, such as its request rate, and those that a system file declares for its
+/// system.
 @NullMarked
 package dev.labrys.harness.systemfile.settings;
 
