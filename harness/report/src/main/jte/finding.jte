@@ -9,7 +9,7 @@
 <summary><h3>@template.novelty(finding.novelty()) ${shown(finding.heading())}</h3></summary>
 <div id="${id}-finding">
 <p><b>${sentence(story.violation().headline(), 300)}</b>@if(story.isWithoutFaults()) ${StoryText.NO_FAULT}@endif</p>
-<p>${sentence(story.violation().describe(), 1000)}</p>
+<p>${sentence(story.violation().describeBelowHeadline(), 1000)}</p>
 @for(String hint : story.hints())
 <p><b>Hint:</b> ${shown(hint)}</p>
 @endfor

@@ -12,7 +12,7 @@
 <header class="verdict">
 @template.verdict(run.name(), page.started(), report.conclusion().status(), page.headline())
 @if(page.violation().isPresent())
-<p class="proof">${sentence(page.violation().get().describe(), 4000)}@if(story.isPresent() && story.get().isWithoutFaults()) <b>${StoryText.NO_FAULT}</b>@endif</p>
+<p class="proof">${sentence(page.violation().get().describeBelowHeadline(), 4000)}@if(story.isPresent() && story.get().isWithoutFaults()) <b>${StoryText.NO_FAULT}</b>@endif</p>
 @endif
 @if(story.isPresent())
 @if(!page.evidence().isEmpty())

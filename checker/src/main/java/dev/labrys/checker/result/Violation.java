@@ -192,11 +192,21 @@ public record Violation(
 
   /// Returns the title and the first line of the evidence as one sentence.
   public String describe() {
-    String summary = evidence.lines().findFirst().orElse("");
     return kind == Kind.INVARIANT
         ? String.format(
-            Locale.ROOT, "%s is violated at %.3f s: %s", property, timeNanos / 1e9, summary)
-        : title() + ": " + summary;
+            Locale.ROOT, "%s is violated at %.3f s: %s", property, timeNanos / 1e9, summary())
+        : title() + ": " + summary();
+  }
+
+  /// Returns the sentence that follows the [#headline], which names an invariant already.
+  public String describeBelowHeadline() {
+    return kind == Kind.INVARIANT
+        ? String.format(Locale.ROOT, "at %.3f s, %s", timeNanos / 1e9, summary())
+        : describe();
+  }
+
+  private String summary() {
+    return evidence.lines().findFirst().orElse("");
   }
 
   /// Returns the other lines of the evidence, such as the frames of a stack.

@@ -69,7 +69,7 @@ public final class ProcessCommands {
     return SCRIPT.command("probe_tracer", folder);
   }
 
-  /// Returns the command that stores the [TracerProgram] on its input.
+  /// Returns the command that reads the [TracerProgram] from standard input, and saves it.
   static List<String> installTracer(Path file) {
     return SCRIPT.command("install_tracer", file);
   }

@@ -85,6 +85,22 @@ public final class RunScript {
     return run;
   }
 
+  public static RunScript withoutFaults() {
+    Setup plain = setup(NODES, "register", true, Map.of());
+    return new RunScript(
+        new Setup(
+            NODES,
+            plain.checks(),
+            List.of(),
+            plain.recoveryNanos(),
+            plain.electionNanos(),
+            Setup.FaultSource.NONE,
+            Map.of(),
+            true,
+            List.of(),
+            false));
+  }
+
   public static RunScript simulated(boolean toleratesPowerLoss) {
     Setup real = setup(NODES, "register", toleratesPowerLoss, Map.of());
     return new RunScript(

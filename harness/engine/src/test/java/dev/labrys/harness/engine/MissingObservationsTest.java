@@ -1,4 +1,12 @@
 package dev.labrys.harness.engine;
+import dev.labrys.harness.engine.store.RunFolder;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Path;
+import dev.labrys.history.Event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,10 +31,16 @@ import java.util.function.Predicate;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Takes the records of failing runs, and removes each kind of entry from some moment on. What is
-/// no longer observed must not count as good news.
+/// Takes the records of failing runs, and removes each kind of entry or operation from some moment
+/// on. What is no longer observed must not count as good news.
+///
+/// The events of the nodes are left out, because their invariants would find each bug regardless.
 final class MissingObservationsTest {
   private static final int MOMENTS = 6;
+
+  @TempDir private Path folder;
+
+  private final List<Event> events = new ArrayList<>();
 
   @ParameterizedTest
   @CsvSource(
@@ -38,20 +52,19 @@ final class MissingObservationsTest {
           {plan: [{wait: 2s}], end: {permanent: 'isolate:target=leader,direction=inbound'}} | check-quorum=false | NO_RECOVERY
           plan: [{fault: 'kill:target=leader', at: 1s, for: 2s}] | mutant=never-sends-snapshots snapshot-entries=5 | STUCK_REPLICA
           """)
-  void failingRunDoesNotPassWithoutSomeOfItsEntries(
+  void failingRunDoesNotPassWithoutSomeOfItsObservations(
       String plan, String settings, Violation.Kind kind) throws IOException {
     RunRecord record = failingRecord(plan, settings, kind);
+    SortedSet<String> observations = new TreeSet<>();
+    record.events().all().forEach(timed -> observations.add(kindOf(timed)));
+    record.operations().forEach(operation -> observations.add(operation.function()));
     SortedSet<String> passes = new TreeSet<>();
 
-    for (Class<?> type : Entry.class.getPermittedSubclasses()) {
+    for (String observation : observations) {
       for (int moment = 0; moment < MOMENTS; moment++) {
         long fromNanos = record.events().endNanos() / MOMENTS * moment;
-        Predicate<Timed<?>> isRemoved =
-            timed -> type.isInstance(timed.entry()) && timed.nanos() >= fromNanos;
-        if (record.events().all().stream().anyMatch(isRemoved)
-            && judge(without(record, isRemoved)).conclusion().status() == Status.VALID) {
-          passes.add(
-              "without %s from %s on".formatted(type.getSimpleName(), Timed.seconds(fromNanos)));
+        if (judge(without(record, observation, fromNanos)).conclusion().status() == Status.VALID) {
+          passes.add("without %s from %s on".formatted(observation, Timed.seconds(fromNanos)));
         }
       }
     }
@@ -59,34 +72,53 @@ final class MissingObservationsTest {
     assertThat(passes).isEmpty();
   }
 
-  private static RunRecord failingRecord(String plan, String settings, Violation.Kind kind)
+  private static String kindOf(Timed<?> timed) {
+    return timed.entry().getClass().getSimpleName();
+  }
+
+  private RunRecord failingRecord(String plan, String settings, Violation.Kind kind)
       throws IOException {
     Experiment.NemesisPlan nemesis =
         new Experiment.NemesisPlan(Plan.parse(plan, Duration.ofSeconds(1)), Duration.ofSeconds(5));
     RunContext context =
         new RunContext(Samples.simulated("register", nemesis, 1, settings.split(" ", -1)));
-    RunRecord record =
-        new SimulatedRun(context, Samples.DRIVERS.of(context.experiment().cluster()))
-            .perform(RunRecorder::inMemory, _ -> {})
-            .recorder()
-            .toRecord();
+    RunFolder run = new RunFolder(folder);
+    new SimulatedRun(context, Samples.DRIVERS.of(context.experiment().cluster()))
+        .ignoringViolations()
+        .perform(run, events::add, _ -> {});
+    RunRecord record = RunRecord.read(run.files());
     assertThat(CheckResult.violations(judge(record).checkResults()))
         .extracting(Violation::kind)
         .contains(kind);
     return record;
   }
 
-  private static RunRecord without(RunRecord record, Predicate<Timed<?>> isRemoved) {
+  /// @param observation a type of entry, or the function of operations
+  private RunRecord without(RunRecord record, String observation, long fromNanos) {
     AtomicLong clock = new AtomicLong();
-    RunRecorder copy = RunRecorder.inMemory(record.setup(), clock::get);
-    record.events().all().stream()
-        .skip(1)
-        .filter(isRemoved.negate())
-        .forEach(timed -> {
-          clock.set(timed.nanos());
-          copy.record(timed.entry());
-        });
-    return new RunRecord(record.history(), copy.events(), Optional.empty());
+    RunRecorder entries = RunRecorder.inMemory(record.setup(), clock::get);
+    for (Timed<?> timed : record.events().all().stream().skip(1).toList()) {
+      clock.set(timed.nanos());
+      if (timed.nanos() < fromNanos || !kindOf(timed).equals(observation)) {
+        entries.record(timed.entry());
+      }
+    }
+    clock.set(0);
+    RunRecorder history = RunRecorder.inMemory(record.setup(), clock::get);
+    Set<Integer> pending = new HashSet<>();
+    for (Event event : events) {
+      clock.set(event.time());
+      if (event instanceof Event.Invoked call
+          && (call.time() < fromNanos || !call.function().equals(observation))) {
+        pending.add(call.process());
+        history
+            .operations()
+            .invoke(call.process(), call.function(), call.key(), call.input(), call.extras());
+      } else if (event instanceof Event.Completed end && pending.remove(end.process())) {
+        history.operations().complete(end.process(), end.outcome(), end.extras());
+      }
+    }
+    return new RunRecord(history.toRecord().history(), entries.events(), Optional.empty());
   }
 
   private static Judgment judge(RunRecord record) {

@@ -37,7 +37,7 @@ public final class StoryText {
   public static void summarize(Story story, TerminalLayout out) {
     out.paragraph(Tone.BAD, "  ", DisplayText.sentence(story.violation().headline(), SUMMARY_LIMIT))
         .paragraph(
-            Tone.NORMAL, "  ", DisplayText.sentence(story.violation().describe(), SUMMARY_LIMIT))
+            Tone.NORMAL, "  ", DisplayText.sentence(story.violation().describeBelowHeadline(), SUMMARY_LIMIT))
         .blank();
     if (story.isWithoutFaults()) {
       out.field("fault", "none was injected before the violation");
@@ -62,7 +62,7 @@ public final class StoryText {
 
   private TerminalLayout format() {
     out.paragraph(Tone.STRONG, "", DisplayText.sentence(story.violation().headline(), LIMIT));
-    out.paragraph(Tone.NORMAL, "", DisplayText.sentence(story.violation().describe(), LIMIT));
+    out.paragraph(Tone.NORMAL, "", DisplayText.sentence(story.violation().describeBelowHeadline(), LIMIT));
     story.violation().details().forEach(detail -> out.paragraph(Tone.NORMAL, "    ", detail));
     if (!story.steps().isEmpty()) {
       out.paragraph(Tone.NORMAL, "Rule: ", story.rule());

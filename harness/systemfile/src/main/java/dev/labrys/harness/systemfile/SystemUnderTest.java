@@ -399,8 +399,7 @@ public record SystemUnderTest(SystemFile file, HuntFields hunts, Optional<LabTre
     return sentences;
   }
 
-  /// Returns whether the simulated nodes of this system can be built to report the code that they
-  /// run.
+  /// Returns whether the simulated nodes of this system can be built with coverage instrumentation.
   public boolean canReportCode() {
     return file.simulatesJava()
         || file.simulation()

@@ -105,6 +105,10 @@ public final class ReplicaAuditCheck {
           2 * events.entries(Entry.ReplicaAbsent.class).size() < record.setup().nodes().size(),
           "not audited (it says that it has no state machine)");
     }
+    if (hasGap(node, AuditStep.LOCAL, events.entries(Entry.ReadLocally.class).stream().map(Entry.ReadLocally::node))
+        || hasGap(node, AuditStep.HASH, hashes.stream().map(Entry.Hashed::node))) {
+      return new Extent(false, "not audited (the record lacks a part of its audit)");
+    }
     List<String> methods = methods(node);
     String done = String.join(" and ", methods);
     String prefix = methods.isEmpty() ? "not audited" : "only " + done;
@@ -132,6 +136,17 @@ public final class ReplicaAuditCheck {
     return last(node, AuditStep.PROBE).isPresent()
         ? new Extent(true, "not audited (no way to read or hash the replica)")
         : new Extent(false, "not audited (down when the audit began)");
+  }
+
+  /// Returns whether the record has the results of a step without its end, or its success without
+  /// any result.
+  ///
+  /// @param nodesWithResults the node of each result of such a step
+  private boolean hasGap(String node, AuditStep kind, Stream<String> nodesWithResults) {
+    Optional<Entry.Audited> step = last(node, kind).map(Timed::entry);
+    return nodesWithResults.anyMatch(node::equals)
+        ? step.isEmpty()
+        : step.filter(end -> end.succeeded() > 0 && end.failed() == 0).isPresent();
   }
 
   /// Returns the violations, and what faults have excused.

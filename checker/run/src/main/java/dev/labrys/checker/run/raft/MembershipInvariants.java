@@ -324,8 +324,8 @@ final class MembershipInvariants {
     return entries.getOrDefault(entry, initial);
   }
 
-  /// Returns whether an entry was reported with its voters. Otherwise, two lists may not describe
-  /// all of its quorums.
+  /// Returns whether a configuration entry itself listed its voters. If they were inferred from the
+  /// first node that used it, the lists of old and new voters may not describe all its quorums.
   private boolean isDeclared(Position entry) {
     return !members(entry).voters().isEmpty() && !firstUsers.containsKey(entry);
   }

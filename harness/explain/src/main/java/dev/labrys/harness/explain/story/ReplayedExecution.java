@@ -78,7 +78,7 @@ final class ReplayedExecution implements Observer {
 
   /// Where a node is in the recording.
   private static final class NodeCursor {
-    private final OpenRequests requests = new OpenRequests();
+    private final UnansweredPeerRequests requests = new UnansweredPeerRequests();
 
     /// The writes that each pending sync covers, and those that are not synced.
     private final Deque<List<Moment.Write>> syncs = new ArrayDeque<>();
@@ -274,7 +274,8 @@ final class ReplayedExecution implements Observer {
   /// Starts a new moment within a step, and moves the input that causes it there.
   private void attribute(long nanos, NodeCursor cursor, Moment current, long number) {
     Moment receipt = cursor.receipts.get(number);
-    // Outputs that precede the first attribution come from timers.
+    // The current moment may already be that of this input. But if the node has acted before its
+    // first Output.Cause in this step, a timer caused that, and the input needs a new moment.
     if (current.equals(receipt) && (current.isAttributed || !current.hasActed())) {
       current.isAttributed = true;
       return;

@@ -17,7 +17,7 @@ import java.util.Optional;
 /// response. Suppose that a node receives a snapshot at entry 3 and a heartbeat, and later
 /// acknowledges entries 3 and 4. Either request may have produced the wrong acknowledgment, so
 /// neither match is [certain][Message#isRequestCertain].
-final class OpenRequests {
+final class UnansweredPeerRequests {
   private static final int MAX_REQUESTS = 64;
 
   private final Deque<Message> pending = new ArrayDeque<>();
