@@ -12,7 +12,7 @@ build: >-
   {here}/IgniteClients.java {here}/IgniteSetup.java
 # A node advertises the IP address that it listens on, so no proxy fits between nodes.
 addresses: ip
-member-format: "'\"{dial}\"'"
+member-format: '"{dial}"'
 start: >-
   {java-home}/bin/java @{here}/jvm.options -Djava.io.tmpdir={data} -Dmicronaut.server.host={admin-host}
   -cp {classpath} org.apache.ignite.internal.app.IgniteRunner

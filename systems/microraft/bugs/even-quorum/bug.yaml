@@ -6,4 +6,5 @@ found-by: hunt
 upstream:
   status: not-searched
 symptoms:
+  - {finding: membership-overlap, within: 1s}
   - {finding: leader-completeness, within: 1s}

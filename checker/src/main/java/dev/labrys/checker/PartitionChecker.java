@@ -139,8 +139,8 @@ final class PartitionChecker<S> {
 
   /// Returns whether a search without a [SearchGuide] finds `minimal` non-linearizable as well.
   ///
-  /// [dev.labrys.checker.wgl.RegisterGuide] prunes aggressively, and a bug in its rules must not
-  /// cause a false alarm.
+  /// [dev.labrys.checker.wgl.RegisterSearchGuide] prunes aggressively, and a bug in its rules must
+  /// not cause a false alarm.
   boolean confirms(Partition minimal, SearchLimits limits) {
     if (!(shape instanceof Shape.Registers)) {
       return true;

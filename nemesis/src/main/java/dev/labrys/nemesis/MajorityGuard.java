@@ -120,7 +120,7 @@ final class MajorityGuard {
   /// Lets a fault begin, and watches the nodes from now on.
   ///
   /// @param unfit the result of [#findUnfit], from just before
-  /// @throws MissedException if the fault would endanger the majority
+  /// @throws FaultMissedException if the fault would endanger the majority
   void admit(Fault fault, Map<NodeId, String> unfit) throws FaultMissedException {
     if (!isActive()) {
       return;

@@ -87,7 +87,7 @@ public final class TargetResolver {
 
   /// Returns `fault` with its target resolved to node names.
   ///
-  /// @throws MissedException if no node matches the target
+  /// @throws FaultMissedException if no node matches the target
   public Fault resolve(Fault fault, Optional<NodeId> leader) throws FaultMissedException {
     return fault.kind().definition().resolution.resolve(this, fault, leader);
   }

@@ -1,5 +1,4 @@
 package dev.labrys.checker.run;
-import dev.labrys.history.record.NodeState;
 
 import static dev.labrys.checker.run.RunScript.NODES;
 import static dev.labrys.checker.run.RunScript.SECOND;
@@ -10,6 +9,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.AuditStep;
 import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.NodeState;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.ReplicaHash;
 import dev.labrys.history.record.RunRecord;
@@ -70,7 +70,8 @@ final class MissingEntriesTest {
             && bug != Bug.NONE
             && type != bug.onlyEvidence) {
           passes.add(
-              "without %s from %s on".formatted(type.getSimpleName(), Timed.seconds(first.nanos())));
+              "without %s from %s on"
+                  .formatted(type.getSimpleName(), Timed.seconds(first.nanos())));
         }
       }
     }

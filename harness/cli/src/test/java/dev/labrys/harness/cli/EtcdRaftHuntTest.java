@@ -98,6 +98,18 @@ final class EtcdRaftHuntTest {
   }
 
   @Test
+  void readIndexMustCoverWhatOtherNodesHaveCommitted() throws IOException {
+    editLibrary(
+        "ReadState\\{Index: m.GetIndex\\(\\)",
+        "ReadState{Index: min(m.GetIndex(), r.raftLog.committed)");
+
+    CommandLineResult hunt =
+        hunt("--set library=./raft --set fixes=all --runs 200 --fail-fast --no-shrink");
+
+    assertThat(hunt.out()).contains("new: Linearizable Reads in");
+  }
+
+  @Test
   void namesThePatchThatDoesNotApply() throws IOException {
     editLibrary("if m.GetType\\(\\) == pb.MsgAppResp ", "if pb.MsgAppResp == m.GetType() ");
 

@@ -43,7 +43,7 @@ final class OwnOperationsTest {
   void storyTellsWhatEachOperationShowed() {
     assertThat(run("-w lease").out())
         .contains("Early expiry: ", "Rule: Unless it is revoked")
-        .containsPattern("read, called at .*, found the keys of lease \\d+ deleted");
+        .containsPattern("read found the keys of lease \\d+ deleted");
   }
 
   private CommandLineResult run(String options) {

@@ -261,6 +261,7 @@ public final class Run {
   /// and the [Audit].
   static final class Phases implements ClientPool.Listener {
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long KEY_LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long HEAL_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     /// The recovery bounds after which a simulated membership change is given up. One shows a
@@ -422,12 +423,7 @@ public final class Run {
       recordDemands(faults);
       probe.attachTo(clients);
       if (context.workload().level().isPresent()) {
-        // At a weak level, only the final reads show a lost write.
-        recorder.listen(timed -> {
-          if (timed.entry() instanceof Entry.FaultChanged) {
-            clients.retireKeys();
-          }
-        });
+        retireKeysOften(clients);
       }
       timeline.at(0, () -> nemesis.play(plan, seed, progress::completed, this::onPlanFinished));
       CompletableFuture<Void> load =
@@ -472,6 +468,18 @@ public final class Run {
         // The record must show that those nodes are back before the audit ends.
         clock.advance(cluster.constraints().pollInterval().toNanos());
       }
+    }
+
+    /// Moves the load to new keys with each fault, and periodically. At a weak level, a lost write
+    /// shows only if it is the last one of its key.
+    private void retireKeysOften(ClientPool clients) {
+      AtomicLong dueNanos = new AtomicLong(KEY_LIFETIME_NANOS);
+      recorder.listen(timed -> {
+        if (timed.entry() instanceof Entry.FaultChanged || timed.nanos() >= dueNanos.get()) {
+          dueNanos.set(timed.nanos() + KEY_LIFETIME_NANOS);
+          clients.retireKeys();
+        }
+      });
     }
 
     /// Records what the checks must find in this run, besides the absence of violations.

@@ -1,12 +1,4 @@
 package dev.labrys.harness.engine;
-import dev.labrys.harness.engine.store.RunFolder;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Path;
-import dev.labrys.history.Event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,19 +7,25 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.Judgment;
 import dev.labrys.harness.engine.spec.Experiment;
-import dev.labrys.history.record.Entry;
+import dev.labrys.harness.engine.store.RunFolder;
+import dev.labrys.history.Event;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.RunRecorder;
 import dev.labrys.history.record.Timed;
 import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /// @param notes further observations, such as the errors that clients got
 /// @param background the settings and tactics of the run, which a terminal omits
 /// @param hints the functions in which the bug may be, the most likely first
-/// @param isWithoutFaults whether no fault was injected before the violation
+/// @param isWithoutFaults whether no fault was injected before the violation began
 public record Story(
     Violation violation,
     String rule,

@@ -7,7 +7,7 @@ import java.util.function.IntFunction;
 
 /// Formats a [Story] for a terminal.
 public final class StoryText {
-  static final String NO_FAULT = "No fault was injected before the violation.";
+  static final String NO_FAULT = "No fault was injected before the violation began.";
 
   private static final int LIMIT = 4_000;
   private static final int DETAILS_PER_STEP = 2;
@@ -37,16 +37,20 @@ public final class StoryText {
   public static void summarize(Story story, TerminalLayout out) {
     out.paragraph(Tone.BAD, "  ", DisplayText.sentence(story.violation().headline(), SUMMARY_LIMIT))
         .paragraph(
-            Tone.NORMAL, "  ", DisplayText.sentence(story.violation().describeBelowHeadline(), SUMMARY_LIMIT))
+            Tone.NORMAL,
+            "  ",
+            DisplayText.sentence(story.violation().describeBelowHeadline(), SUMMARY_LIMIT))
         .blank();
-    if (story.isWithoutFaults()) {
-      out.field("fault", "none was injected before the violation");
-    }
     List<Story.Step> steps = story.withoutContext().steps();
-    steps.reversed().stream()
-        .filter(step -> step.kind() == Story.Kind.FAULT)
-        .findFirst()
-        .ifPresent(step -> out.field("fault", brief(step)));
+    // The record shows that a fault came first, but not that it was needed.
+    if (story.isWithoutFaults()) {
+      out.field("preceded by", "no fault");
+    } else {
+      steps.reversed().stream()
+          .filter(step -> step.kind() == Story.Kind.FAULT)
+          .findFirst()
+          .ifPresent(step -> out.field("preceded by", brief(step)));
+    }
     steps.reversed().stream()
         .filter(step -> step.kind() == Story.Kind.VIOLATION && step.input() > 0)
         .findFirst()
@@ -62,7 +66,8 @@ public final class StoryText {
 
   private TerminalLayout format() {
     out.paragraph(Tone.STRONG, "", DisplayText.sentence(story.violation().headline(), LIMIT));
-    out.paragraph(Tone.NORMAL, "", DisplayText.sentence(story.violation().describeBelowHeadline(), LIMIT));
+    out.paragraph(
+        Tone.NORMAL, "", DisplayText.sentence(story.violation().describeBelowHeadline(), LIMIT));
     story.violation().details().forEach(detail -> out.paragraph(Tone.NORMAL, "    ", detail));
     if (!story.steps().isEmpty()) {
       out.paragraph(Tone.NORMAL, "Rule: ", story.rule());

@@ -428,12 +428,12 @@ public record Suite(
     }
     try {
       Plan plan = PlanFile.read(target.directory(), faults, election);
-      InvalidInputException.require(!plan.equals(Plan.NONE), "it contains no faults");
+      InvalidInputException.require(!plan.equals(Plan.NONE), faults + " contains no faults");
       return new MatrixCell.Mix(workload, faults, Optional.of(plan));
     } catch (IOException e) {
       throw yaml.error("can't read the plan " + e.getMessage());
     } catch (InvalidInputException e) {
-      throw yaml.error("%s: %s".formatted(faults, e.getMessage()));
+      throw yaml.error(String.valueOf(e.getMessage()));
     }
   }
 

@@ -27,7 +27,9 @@ record TemplateParser(
   }
 
   Template parse(Yaml yaml, RecordField field) {
-    return parse(yaml, field.component().getAnnotation(Accepts.class).value());
+    Scope scope = field.component().getAnnotation(Accepts.class).value();
+    // The format of a member is a part of a command, and not one itself.
+    return scope == Scope.MEMBER ? parseText(yaml, scope) : parse(yaml, scope);
   }
 
   Template parse(Yaml yaml, Scope scope) {

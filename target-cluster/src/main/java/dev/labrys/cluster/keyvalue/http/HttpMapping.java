@@ -173,7 +173,7 @@ public final class HttpMapping {
     return !calls.isEmpty();
   }
 
-  /// Returns the [operations][dev.labrys.cluster.Operations#of] that are mapped.
+  /// Returns the [operations][dev.labrys.cluster.SupportedOperations#of] that are mapped.
   public List<String> operations() {
     return calls.keySet().stream()
         .filter(name -> name.equals(GET) || name.contains("."))

@@ -4,6 +4,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.liveness.UnusableReplies;
+import dev.labrys.history.Operation;
 import dev.labrys.history.record.AuditStep;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
@@ -111,7 +112,8 @@ public final class AuditCheck {
     if (replicas.isBacklogged(step)) {
       return UnusableReplies.backlog(CHECKER, problem + " in time");
     }
-    if (!replicas.hadEnoughTime(step)) {
+    // Servers that have never served may only have been set up wrongly.
+    if (!replicas.hadEnoughTime(step) || record.operations().stream().noneMatch(Operation::isOk)) {
       return result(Status.INCONCLUSIVE, "%s (%s)".formatted(problem, reads.error()));
     }
     return new CheckResult.Violated(

@@ -105,7 +105,10 @@ public final class ReplicaAuditCheck {
           2 * events.entries(Entry.ReplicaAbsent.class).size() < record.setup().nodes().size(),
           "not audited (it says that it has no state machine)");
     }
-    if (hasGap(node, AuditStep.LOCAL, events.entries(Entry.ReadLocally.class).stream().map(Entry.ReadLocally::node))
+    if (hasGap(
+            node,
+            AuditStep.LOCAL,
+            events.entries(Entry.ReadLocally.class).stream().map(Entry.ReadLocally::node))
         || hasGap(node, AuditStep.HASH, hashes.stream().map(Entry.Hashed::node))) {
       return new Extent(false, "not audited (the record lacks a part of its audit)");
     }

@@ -40,7 +40,8 @@ public final class ConsistencyCheck {
     FailedWrites.of(model, part)
         .firstRead(checker.name(), history.errors())
         .ifPresent(results::add);
-    CheckedHistory checked = new CheckedHistory(model, checker.name(), part, checker.check(part));
+    CheckedHistory checked =
+        new CheckedHistory(model, checker.name(), part, EarliestContradiction.check(checker, part));
     ConsistencyCheck consistency = new ConsistencyCheck(history::contactedNode);
     LostWriteFinder finder = new LostWriteFinder(record, model);
     List<LostWrite> lost =
@@ -134,10 +135,15 @@ public final class ConsistencyCheck {
                     counterexample.reason()));
     CheckResult judged =
         new CheckResult.Checked(checked, Optional.of(violation), cause.map(LostWrite::write));
-    if (lost.isEmpty() || violation.kind() == Violation.Kind.LOST_WRITE) {
-      return List.of(judged);
+    if (cause.isPresent()) {
+      // The transactions of a counterexample are mostly about other keys than the lost write.
+      return cause.get().write().function().equals("txn")
+          ? List.of(result(property, cause.get()), judged)
+          : List.of(judged);
     }
-    return List.of(result(property, earliest.apply(lost.getFirst())), judged);
+    return lost.isEmpty()
+        ? List.of(judged)
+        : List.of(result(property, earliest.apply(lost.getFirst())), judged);
   }
 
   private CheckResult result(String property, LostWrite lost) {

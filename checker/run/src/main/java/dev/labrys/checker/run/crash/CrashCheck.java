@@ -29,6 +29,7 @@ public final class CrashCheck {
   private static final int MAX_REPORTED = 5;
 
   private static final int MAX_LINE_LENGTH = 400;
+  private static final int LAST_LINES = 2;
   private static final Pattern CAUSE = Pattern.compile("(?m)^Caused by: .*(\n\tat .*){0,3}");
 
   /// Signal names by exit code.
@@ -236,7 +237,7 @@ public final class CrashCheck {
                     cause,
                     exit.output().isBlank()
                         ? ""
-                        : "; its last output: " + toSingleLine(exit.output()))
+                        : "; its last output: " + toSingleLine(lastWords(exit.output())))
             + causes(exit.output());
     String node = exited.entry().node();
     if (EXTERNAL_SIGNALS.contains(code)) {
@@ -308,6 +309,18 @@ public final class CrashCheck {
         "crash",
         new Violation(
             Violation.NO_CRASH, Violation.Kind.CRASH, List.of(node), nanos, evidence, place));
+  }
+
+  /// Returns the part of a node's output that may explain its exit. Without a crash message or a
+  /// stack trace, that is its last error, or else its last lines.
+  private static String lastWords(String output) {
+    if (CrashPatterns.isCrash(output) || CrashPatterns.finalTrace(output).isPresent()) {
+      return output;
+    }
+    List<String> lines = output.strip().lines().toList();
+    return CrashPatterns.finalError(output)
+        .orElse(
+            String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size())));
   }
 
   /// Returns the causes of a Java exception as further lines of evidence.

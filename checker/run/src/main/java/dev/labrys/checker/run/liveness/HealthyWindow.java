@@ -20,6 +20,11 @@ public record HealthyWindow(
     return toNanos - fromNanos;
   }
 
+  /// Returns a window with the same nodes that begins at another time.
+  HealthyWindow since(long nanos) {
+    return new HealthyWindow(nanos, toNanos, core, leaders, isWhole, hasClients);
+  }
+
   /// Returns a clause such as `while n1 and n2 were healthy and connected`.
   String describe() {
     return "while %s healthy and connected%s"

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -269,10 +270,15 @@ public final class LivenessCheck {
                   .map(text -> "; " + text)
                   .orElse("")
               : "";
+      OptionalLong earlyOnset = onsetBeforeFaults(debt, window);
       String evidence =
-          "%s; the bound is %s%s; %s (%s%s)"
+          "%s%s; the bound is %s%s; %s (%s%s)"
               .formatted(
                   problem,
+                  earlyOnset.isEmpty()
+                      ? ""
+                      : "; that had begun at %s, before any fault"
+                          .formatted(Timed.seconds(earlyOnset.getAsLong())),
                   Timed.seconds(boundNanos),
                   describeStalls(debt.fromNanos, proof.toNanos()),
                   describeEnd(debt, window),
@@ -286,12 +292,32 @@ public final class LivenessCheck {
                   kind.property,
                   kind.violation,
                   List.of(),
-                  debt.fromNanos,
+                  earlyOnset.orElse(debt.fromNanos),
                   proof.toNanos(),
                   evidence,
                   "",
-                  debt.obligation.headline())));
+                  requests.stream().anyMatch(Request::isOk)
+                      ? debt.obligation.headline()
+                      : Optional.of("the cluster never served a request"))));
     }
+  }
+
+  /// Returns when an obligation began to fail, if it has not been met since before the first fault.
+  /// A window begins after a fault, which would otherwise look like the cause.
+  private OptionalLong onsetBeforeFaults(LivenessDebt debt, HealthyWindow window) {
+    long faultNanos =
+        events.faults().stream().mapToLong(RecordedFault::startNanos).min().orElse(Long.MAX_VALUE);
+    if (faultNanos > debt.fromNanos) {
+      return OptionalLong.empty();
+    }
+    ObligationLedger sinceStart = new ObligationLedger(events, window.since(0), senders);
+    feed(sinceStart, 0, debt.fromNanos);
+    return sinceStart.open().stream()
+        .filter(early -> early.obligation.equals(debt.obligation))
+        // A new cluster fails until its first election, so that alone is no outage.
+        .filter(early -> !early.isInitial && early.hasFailedRepeatedlyBy(faultNanos))
+        .mapToLong(early -> early.fromNanos)
+        .findFirst();
   }
 
   private String describeStalls(long fromNanos, long toNanos) {

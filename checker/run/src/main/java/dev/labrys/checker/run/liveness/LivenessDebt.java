@@ -57,6 +57,11 @@ final class LivenessDebt {
     return failures.isEmpty() ? fromNanos : failures.getLast().toNanos();
   }
 
+  /// Returns whether more attempts had failed by `nanos` than chance explains.
+  boolean hasFailedRepeatedlyBy(long nanos) {
+    return failures.stream().filter(failure -> failure.toNanos() < nanos).count() >= MIN_FAILURES;
+  }
+
   /// Returns whether attempts were still failing or waiting after a bound, host stalls included.
   boolean isOverdue() {
     return isOverdue;

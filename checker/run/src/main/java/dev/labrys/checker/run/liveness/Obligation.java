@@ -63,17 +63,14 @@ public record Obligation(Kind kind, String node, String key) {
   /// Returns the headline of a violation, unless that of its kind says as much.
   Optional<String> headline() {
     String verb = kind == Kind.WRITE ? "written" : "read";
+    String through = node.isEmpty() ? "" : " through " + node;
     return switch (kind) {
-      case WRITE, READ -> {
-        if (!key.isEmpty()) {
-          yield Optional.of("%s could not be %s".formatted(key, verb));
-        }
-        yield Optional.of(
-            "%s stopped succeeding%s"
-                .formatted(
-                    kind == Kind.WRITE ? "writes" : "reads",
-                    node.isEmpty() ? "" : " through " + node));
-      }
+      case WRITE, READ ->
+          Optional.of(
+              key.isEmpty()
+                  ? "%s stopped succeeding%s"
+                      .formatted(kind == Kind.WRITE ? "writes" : "reads", through)
+                  : "%s could not be %s%s".formatted(key, verb, through));
       case LEADER -> Optional.of("the group %s had no leader".formatted(key));
       case CATCH_UP -> Optional.of("the replica of %s is stuck".formatted(node));
       case LASTING_LEADER, MEMBERSHIP_CHANGE, LEADERSHIP_TRANSFER -> Optional.empty();

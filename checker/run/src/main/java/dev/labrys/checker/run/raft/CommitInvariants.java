@@ -277,7 +277,7 @@ final class CommitInvariants {
       // A leader that is a quorum by itself may commit in memory.
       logs.countedItself(node, index);
     }
-    memberships.committing(node, entry, position -> storing(node, position));
+    memberships.committing(node, entry, nodes);
     requireInLaterLeaders(node, entry, term);
   }
 

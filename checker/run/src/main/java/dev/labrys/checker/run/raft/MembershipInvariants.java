@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -226,35 +225,40 @@ final class MembershipInvariants {
     }
   }
 
-  /// Checks a commit during a membership change. Until the change is committed, a node without it
-  /// can be elected under the previous configuration, so every majority of that must contain a
-  /// replica of the change or, if it comes first, of the committed entry.
-  ///
-  /// @param replicas tests whether a node has stored an entry of the leader
-  void committing(NodeView leader, Position entry, Function<Position, IntPredicate> replicas) {
-    Position stable = latest(leader, committed.prefixOf(leader.log, entry.index()));
-    Position change = latest(leader, leader.log.lastIndex());
-    while (change.index() > stable.index()) {
-      Position previous = latest(leader, change.index() - 1);
-      IntPredicate lacksIt =
-          replicas.apply(change.index() < entry.index() ? change : entry).negate();
-      if (previous.index() < entry.index()
-          && isDeclared(previous)
-          && NodeView.isQuorum(members(previous), lacksIt)) {
+  /// Checks that no node can still be elected without an entry that is being committed. During a
+  /// change, a node may use the previous configuration, or a new one that the leader has never
+  /// seen.
+  void committing(NodeView leader, Position entry, List<NodeView> all) {
+    if (!features.contains(Feature.CONFIG_AT_APPEND) || entries.isEmpty()) {
+      return;
+    }
+    List<NodeView> lacking =
+        all.stream().filter(node -> !node.isRecovering && !node.log.covers(entry)).toList();
+    for (NodeView candidate : lacking) {
+      Position used = latest(candidate, candidate.log.lastIndex());
+      List<Integer> supporters =
+          lacking.stream()
+              .filter(voter -> !candidate.log.last().isBehind(voter.log.last()))
+              .map(NodeView::number)
+              .toList();
+      if (isDeclared(used)
+          && members(used).voters().contains(candidate.number())
+          && NodeView.isQuorum(members(used), supporters::contains)) {
         waivers.raise(
             Invariant.MEMBERSHIP_OVERLAP
                 .violated(
-                    "%s committed entry %s during the change in entry %s, although a majority of %s in %s lacks that entry, and can still elect a leader"
+                    "%s committed entry %s, but %s lacks it and can still be elected by %s, a majority of %s in %s"
                         .formatted(
                             leader,
                             entry,
-                            change,
-                            NodeView.describe(members(previous)),
-                            name(previous)),
-                    leader)
-                .about(entry.index(), change.index()));
+                            candidate,
+                            supporters,
+                            NodeView.describe(members(used)),
+                            name(used)),
+                    leader,
+                    candidate)
+                .about(entry.index(), used.index()));
       }
-      change = previous;
     }
   }
 

@@ -42,6 +42,7 @@ final class AuditCheckTest {
   @ParameterizedTest
   @CsvSource({"7, HEALED, INVALID", "1, HEALED, INCONCLUSIVE", "7, FAILED, INCONCLUSIVE"})
   void finalReadsMustSucceedWithinBoundOfHealing(int seconds, FaultPhase end, Status status) {
+    run.write();
     run.change(run.inject("n1"), end, "");
     run.phase(Entry.Phase.FINAL_READS);
     run.after(seconds).audited(AuditStep.CLUSTER, "", seconds, 0, 3);

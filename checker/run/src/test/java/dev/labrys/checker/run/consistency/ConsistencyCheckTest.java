@@ -75,6 +75,17 @@ final class ConsistencyCheckTest {
   }
 
   @Test
+  void reportsTheEarliestContradictionOfAnyKey() {
+    String early = "write 2 1 -, write 2 2 -, read 2 - 1";
+    String late = "write 1 1 -, write 1 2 -, write 1 3 -, write 1 4 -, read 1 - 1";
+
+    assertThat(
+            CheckResult.violations(record("register", early + ", " + late).check().checkResults()))
+        .singleElement()
+        .satisfies(violation -> assertThat(violation.evidence()).startsWith("key 2: "));
+  }
+
+  @Test
   void namesLatestLostWriteOfRegister() {
     RunScript run = record("register", "write 1 1 -, write 1 2 -, |, read 1 - -");
 

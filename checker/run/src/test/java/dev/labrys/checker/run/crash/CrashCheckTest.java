@@ -43,6 +43,14 @@ final class CrashCheckTest {
   }
 
   @Test
+  void quotesTheLastLinesOfAChattyNode() {
+    run.at(3).exit("n1", 1, "routine\n".repeat(100) + "the lease ends too early\n", 0);
+
+    assertThat(CrashCheck.check(run.events()).getFirst().reason())
+        .endsWith("its last output: routine the lease ends too early");
+  }
+
+  @Test
   void reportsPanicDuringPartition() {
     run.inject("n1", MAY_DEPOSE_LEADER);
     run.at(3).exit("n1", 2, PANIC, 0);

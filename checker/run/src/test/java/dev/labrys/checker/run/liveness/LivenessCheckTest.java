@@ -7,6 +7,7 @@ import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.RunScript;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
+import dev.labrys.history.record.AuditStep;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FailureReason;
 import dev.labrys.history.record.FaultDescription;
@@ -579,6 +580,23 @@ final class LivenessCheckTest {
 
     assertThat(verdict(Status.INCONCLUSIVE))
         .isEqualTo("the cluster never served a request; 90 of 90 ended with: no such table");
+    run.phase(Entry.Phase.FINAL_READS);
+    run.after(6).audited(AuditStep.CLUSTER, "", 6, 0, 1);
+    assertThat(run.check().conclusion().status()).isEqualTo(Status.INCONCLUSIVE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "2, false"})
+  void saysIfAnOutageBeganBeforeAnyFault(int lastServedSecond, boolean isEarlier) {
+    until(lastServedSecond, this::serve);
+    until(2, this::refuse);
+    long pause = run.inject("n1", FaultEffect.PAUSES_PROCESS);
+    until(3, this::refuse);
+    run.heal(pause);
+    until(10, this::refuse);
+
+    assertThat(verdict(Status.INVALID).contains("that had begun at 1.00 s, before any fault"))
+        .isEqualTo(isEarlier);
   }
 
   @Test

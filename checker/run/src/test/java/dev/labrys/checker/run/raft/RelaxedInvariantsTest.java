@@ -254,9 +254,26 @@ final class RelaxedInvariantsTest {
         %s1: leader 1 1 2\
         """;
 
-    cluster.rejects(script.formatted(""), Invariant.MEMBERSHIP_OVERLAP, "can still elect a leader");
+    cluster.rejects(script.formatted(""), Invariant.MEMBERSHIP_OVERLAP, "can still be elected");
     // The change itself is on a majority, so the entry after it needs only half of the voters.
     cluster.accepts(script.formatted("2: entry 1 1 7\n"));
+  }
+
+  @Test
+  void flexibleCommitMustIntersectTheMajoritiesOfAChangeThatTheLeaderHasNotSeen() {
+    Set<Feature> features =
+        Set.of(Feature.STATE, Feature.LOG, Feature.CONFIG_AT_APPEND, Feature.FLEXIBLE);
+    Cluster cluster = new Cluster(() -> new EventScript(features, Waivers.NONE, 4, 5));
+    String script =
+        """
+        4: leader 1 4 0; entry 1 1 7; config 1 1 2 3 4 5; voters 1 2 3 4 5
+        2: leader 2 2 0; entry 1 2 8
+        1: entry 1 2 8
+        %s2: leader 2 2 1\
+        """;
+
+    cluster.rejects(script.formatted(""), Invariant.MEMBERSHIP_OVERLAP, "n4 lacks it");
+    cluster.accepts(script.formatted("3: entry 1 2 8\n"));
   }
 
   @Test

@@ -2,7 +2,7 @@ package dev.labrys.harness.cli.output;
 
 /// Prints the verdicts of `labrys check` as they are found.
 ///
-/// An interrupt arrives on another thread; [SynchronizedOutput] synchronizes the two.
+/// An interrupt arrives on another thread; [InterruptSafeVerdictOutput] synchronizes the two.
 public interface VerdictOutput {
 
   void add(FileVerdict verdict);

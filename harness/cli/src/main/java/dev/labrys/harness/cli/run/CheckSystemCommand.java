@@ -1,5 +1,6 @@
 package dev.labrys.harness.cli.run;
 
+import dev.labrys.checker.result.Violation;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.harness.cli.terminal.CommandFailure;
 import dev.labrys.harness.cli.terminal.ErrorDiagnosis;
@@ -24,6 +25,7 @@ import dev.labrys.harness.engine.store.RunStore;
 import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.CampaignOutcome;
 import dev.labrys.harness.search.campaign.Deadline;
+import dev.labrys.harness.search.campaign.Finding;
 import dev.labrys.harness.search.campaign.PlannedRun;
 import dev.labrys.harness.search.campaign.ProgressMonitor;
 import dev.labrys.harness.search.campaign.RunExecutor;
@@ -238,6 +240,9 @@ public final class CheckSystemCommand implements Callable<Integer> {
                     .findFirst()
                     .orElse("valid")
                 : String.join("; ", verdict.reasons());
+        if (!verdict.passes()) {
+          outcome += advice(tally);
+        }
         show(
             new SystemCheck.Observation(
                 verdict.passes(),
@@ -251,6 +256,23 @@ public final class CheckSystemCommand implements Callable<Integer> {
       throw CommandFailure.unavailable(ErrorDiagnosis.messageOf(e));
     }
     return (allPassed ? ExitCode.SUCCESS : ExitCode.VIOLATION).code();
+  }
+
+  /// Returns clauses that say where a finding is saved, and what else may explain it.
+  private String advice(Tally tally) throws IOException {
+    StringBuilder advice = new StringBuilder();
+    for (Finding finding : tally.found()) {
+      for (String directory : finding.directories()) {
+        advice
+            .append("; see ")
+            .append(terminal.displayPath(terminal.folder(out).resolve(directory)));
+      }
+      Violation.Kind kind = finding.violation().kind();
+      if (kind == Violation.Kind.STALE_READ || kind == Violation.Kind.INCONSISTENT_HISTORY) {
+        advice.append("; if the system promises less than linearizability, declare its 'level'");
+      }
+    }
+    return advice.toString();
   }
 
   private Tally run(ClusterPlan cluster, ControlExperiment control, Deadline deadline)

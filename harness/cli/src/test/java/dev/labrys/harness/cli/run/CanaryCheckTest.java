@@ -22,7 +22,7 @@ final class CanaryCheckTest {
         """
         name: raft
         driver: built-in
-        client: {class: dev.labrys.raft.system.RaftSystem}
+        client: {class: dev.labrys.raft.system.RaftProgramFactory}
         election-timeout: 800ms
         settings: {reads: index}
         verify: [{set: {reads: local}, expect: [%s]}]

@@ -43,7 +43,10 @@ final class DeadSystemTest {
     CommandLineResult result = suite("time: 5s\nfaults: [partition, kill]\nknown: [crash]\n");
 
     assertThat(result.exitCode()).as("%s", result).isEqualTo(4);
-    assertThat(result.out()).contains("0 of 4 combinations valid", "the expected stale-read");
+    assertThat(result.out())
+        .contains(
+            "0 of 3 combinations valid; 0 of 1 expected violation found",
+            "the expected stale-read");
   }
 
   @Test

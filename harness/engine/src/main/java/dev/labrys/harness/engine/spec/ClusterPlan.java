@@ -256,7 +256,7 @@ public record ClusterPlan(
   ///
   /// @throws InvalidInputException if the settings are invalid
   public Duration electionTimeout() {
-    return tested().electionTimeout(settings);
+    return tested().electionTimeout(withFirstAlternatives().settings());
   }
 
   /// Returns the invariants that the system file waives.

@@ -23,6 +23,11 @@ public final class PlanFile {
     if (Files.exists(file) && (!Files.isRegularFile(file) || Files.size(file) > MAX_BYTES)) {
       throw new InvalidInputException(name + " is not a file, or is too large for a plan");
     }
-    return Plan.parse(TextFiles.read(file), election);
+    String text = TextFiles.read(file);
+    try {
+      return Plan.parse(text, election);
+    } catch (InvalidInputException e) {
+      throw InvalidInputException.in(name, e);
+    }
   }
 }

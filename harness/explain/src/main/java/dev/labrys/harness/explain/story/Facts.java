@@ -96,6 +96,7 @@ record Facts(
   List<Operation> operations() {
     return report.checkResults().stream()
         .filter(result -> result.violation().equals(Optional.of(violation)))
+        .limit(1)
         .flatMap(Facts::proof)
         .filter(operation -> operation.callTime() <= violation.timeNanos())
         .sorted(Comparator.comparingLong(this::endNanos))

@@ -1,5 +1,6 @@
 package dev.labrys.harness.explain.story;
 
+import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.report.Story;
@@ -131,7 +132,16 @@ final class StoryDetails {
         notes(StoryDetails::isBackground),
         List.of(),
         List.of(),
-        !facts.faults().hasBegunBy(facts.violation().timeNanos()));
+        !facts.faults().hasBegunBy(beginNanos(facts.violation())));
+  }
+
+  /// Returns when a violation began. A request or a start may precede the fault that spoils it, so
+  /// only an outage begins before it is certain.
+  private static long beginNanos(Violation violation) {
+    return violation.kind() == Violation.Kind.NO_RECOVERY
+            || violation.kind() == Violation.Kind.STUCK_REPLICA
+        ? violation.onsetNanos()
+        : violation.timeNanos();
   }
 
   private List<String> notes(Predicate<Fact> filter) {
