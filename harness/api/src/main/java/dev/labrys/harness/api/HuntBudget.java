@@ -10,6 +10,7 @@ import dev.labrys.harness.search.campaign.Shard;
 import dev.labrys.harness.search.hunt.Hunt;
 import dev.labrys.harness.search.scenario.ScenarioSwarm;
 import dev.labrys.history.Seed;
+import dev.labrys.history.record.Guarantee;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -52,6 +53,10 @@ public record HuntBudget(
   ///
   /// @param isLibrary whether runs are so fast that shrinking can be allowed to finish
   Hunt.Shrinking shrinking(Deployment deployment, boolean isLibrary) {
+    if (!deployment.has(Guarantee.REPEATABLE)) {
+      // Real runs are slow, so a finding is only repeated without faults.
+      return new Hunt.Shrinking(time(deployment).map(all -> all.dividedBy(PARTS)), 0);
+    }
     if (isLibrary) {
       return new Hunt.Shrinking(
           time(deployment).map(all -> all.dividedBy(2)),

@@ -31,6 +31,7 @@ import dev.labrys.harness.systemfile.SyscallStub;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.Seed;
+import dev.labrys.history.record.Guarantee;
 import dev.labrys.sdk.node.Feature;
 import dev.labrys.simulator.api.NotSimulatedException;
 import dev.labrys.simulator.api.SimulatedSystem;
@@ -151,7 +152,9 @@ public record HuntRequest(
             .endingAtViolation(failsFast);
     CampaignOrigin origin = origin(plan, drivers);
     CampaignScope scope = CampaignScope.of(swarm, drivers);
-    boolean shrinks = !options.contains(Option.NO_SHRINKING) && executor.isDeterministic();
+    boolean isReal = !executor.has(Guarantee.REPEATABLE);
+    boolean shrinks =
+        !options.contains(Option.NO_SHRINKING) && (isReal || executor.isDeterministic());
     Hunt.Shrinking shrinking =
         shrinks
             ? budget.shrinking(plan.deployment(), isLibrary(plan, drivers))

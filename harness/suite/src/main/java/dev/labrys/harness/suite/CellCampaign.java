@@ -241,7 +241,9 @@ final class CellCampaign {
   /// Shrinks a saved finding, unless it comes from a rerun or from an existing cluster.
   void shrink(Finding finding, Deadline deadline) {
     if (cluster.running().isEmpty() && !finding.firstRun().isProbe()) {
-      saved.shrink(finding, forFinding(deadline), Long.MAX_VALUE);
+      Deadline end = forFinding(deadline);
+      saved.repeatWithoutFaults(finding, end);
+      saved.shrink(finding, end, Long.MAX_VALUE);
     }
   }
 

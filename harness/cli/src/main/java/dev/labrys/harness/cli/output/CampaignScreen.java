@@ -86,7 +86,7 @@ public final class CampaignScreen implements ProgressMonitor {
 
   /// Prints a story, unless the user has already seen it.
   private synchronized void tell(Story story) {
-    if (told.add(story)) {
+    if (told.add(story.withHints(List.of()))) {
       terminal.print(StoryText.of(story, terminal.style()).blank());
     }
   }
@@ -130,7 +130,7 @@ public final class CampaignScreen implements ProgressMonitor {
 
     summary.failures().stream()
         .findFirst()
-        .filter(first -> !told.contains(first.story()))
+        .filter(first -> !told.contains(first.story().withHints(List.of())))
         .ifPresent(first -> {
           terminal.say(
               "The %srun of %s:\n\n"

@@ -1,9 +1,11 @@
 package dev.labrys.harness.search.campaign;
 
+import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.Guarantee;
+import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -21,6 +23,8 @@ import java.util.stream.Stream;
 /// fails, so errors are only logged. This class is thread-safe.
 public final class FindingSaver {
   private static final int INEXACT_REPEATS = 10;
+  private static final String VALID_WITHOUT_FAULTS =
+      "A run with the same load, but without faults, was valid.";
 
   private final Campaign campaign;
   private final RunExecutor executor;
@@ -76,6 +80,36 @@ public final class FindingSaver {
     return repeats > 0;
   }
 
+  /// Repeats the load of a real run without its faults, which otherwise look like the cause of its
+  /// finding. If that shows the finding too, it becomes the run that the story is about.
+  public void repeatWithoutFaults(Finding finding, Deadline deadline) {
+    Original original = originals.get(finding.key());
+    if (original == null
+        || executor.has(Guarantee.REPEATABLE)
+        || original.run().story().isWithoutFaults()
+        || deadline.isOver()) {
+      return;
+    }
+    Violation.Id id = finding.violation().id();
+    Experiment failing = original.run().experiment();
+    Experiment control =
+        failing.toBuilder().name(failing.name() + "-without-faults").plan(Plan.NONE).build();
+    monitor.log(finding.title() + ": repeating its load without faults");
+    attempt(
+        "not repeated without faults",
+        () -> {
+          RunResult result =
+              executor.perform(control, deadline, each -> each.violation(id).isPresent());
+          if (result.violation(id).isPresent()) {
+            shrunk.put(finding.key(), Reproduction.write(executor, control, finding.violation()));
+          } else if (result.conclusion().status() == Status.VALID) {
+            Reproduction hinted = original.run().withHints(List.of(VALID_WITHOUT_FAULTS));
+            originals.put(finding.key(), new Original(hinted, original.time()));
+          }
+          attach(finding);
+        });
+  }
+
   /// Shrinks the saved run of a finding, if it has one and its cause is unknown.
   public void shrink(Finding finding, Deadline deadline, long maxRuns) {
     Original original = originals.get(finding.key());
@@ -90,7 +124,7 @@ public final class FindingSaver {
     attempt(
         "not shrunk",
         () -> {
-          Reproduction run = original.run();
+          Reproduction run = runs(finding).getLast();
           Optional<Experiment> smallest =
               new Shrinker(
                       executor,

@@ -81,6 +81,9 @@ public record Hunt(
     }
     original.ifPresent(plan -> found.forEach(finding -> campaign.addExample(finding, plan)));
     List<Finding> unexplained = unexplained(found);
+    if (!shrinking.equals(Shrinking.NONE)) {
+      unexplained.forEach(finding -> saved.repeatWithoutFaults(finding, deadline));
+    }
     Deadline end = shrinking.timeFor(unexplained).map(deadline::within).orElse(deadline);
     long left = unexplained.size();
     for (Finding finding : unexplained) {
