@@ -318,18 +318,24 @@ final class ShellNode implements ExistingNode {
     if (connection != null) {
       connection.close();
     }
-    boolean isExpected = requested == NodeState.RUNNING && !isHidden;
+    boolean wasExpected = isExpected();
     connection = client().connect();
     connectedNanos = System.nanoTime();
     boolean isOpen = connection.isOpen();
-    refusals =
-        isOpen || !isExpected || requested != NodeState.RUNNING || isHidden ? 0 : refusals + 1;
+    // A paused server still accepts connections, until its backlog is full.
+    boolean isMissing = !isOpen && (requested == NodeState.RUNNING || client().refuses());
+    refusals = isMissing && wasExpected && isExpected() ? refusals + 1 : 0;
     if (isOpen) {
       isDown = false;
     } else if (refusals == MAX_REFUSALS) {
       isDown = true;
       exits.add(new UnexpectedExit(OptionalInt.empty(), false, lastOutput()));
     }
+  }
+
+  /// Returns whether the server's port should be reachable.
+  private boolean isExpected() {
+    return requested != NodeState.STOPPED && !isHidden;
   }
 
   private String lastOutput() {
@@ -490,7 +496,7 @@ final class ShellNode implements ExistingNode {
         if (isHidden || !client().refuses()) {
           throw e;
         }
-        // The node has died while it was paused, which the watcher will report.
+        // The node has died while it was paused, which the watcher reports.
         disarm(RESUME);
       }
       requested = NodeState.RUNNING;

@@ -260,7 +260,7 @@ final class RunningClusterTest {
         hosts.run(1, "sh", "-c", "kill -s KILL $(cat %s/n1.pid)".formatted(folder));
 
         assertThat(Hosts.output(runner))
-            .contains("n1 went down")
+            .contains("n1 exited by itself")
             .doesNotContain("\nVALID", "could not be healed");
       } finally {
         runner.destroyForcibly().onExit().join();

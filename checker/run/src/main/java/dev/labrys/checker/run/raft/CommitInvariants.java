@@ -257,7 +257,8 @@ final class CommitInvariants {
                           node, term, entry, describeReplicas(), replicas, node.describeVoters()),
                   node)
               .about(index));
-    } else if (!isCommitQuorum(node, hasAcknowledged)) {
+    } else if (entry.term() == term && !isCommitQuorum(node, hasAcknowledged)) {
+      // Some adapters can't tell which entry of an earlier term a response confirms.
       waivers.raise(
           Invariant.COMMITMENT
               .violated(

@@ -134,7 +134,10 @@ final class FactSelector {
     } else if (violation.kind().isLiveness()) {
       addCycle(stallNanos());
       notes.add(facts.results(stallNanos()));
-      facts.lastWrite().filter(write -> write.nanos() < stallNanos()).ifPresent(notes::add);
+      // The audit sends no writes, so their absence then shows nothing.
+      if (stallNanos() < facts.events().loadEndNanos()) {
+        facts.lastWrite().filter(write -> write.nanos() < stallNanos()).ifPresent(notes::add);
+      }
     } else if (violation.kind() == Violation.Kind.LIVELOCK) {
       addCycle(Math.max(0, violation.timeNanos() - LIVELOCK_NANOS));
     } else if (violation.kind() == Violation.Kind.HANG
