@@ -32,6 +32,9 @@ public final class CrashCheck {
   private static final int LAST_LINES = 2;
   private static final Pattern CAUSE = Pattern.compile("(?m)^Caused by: .*(\n\tat .*){0,3}");
 
+  /// Matches the start of the stacks that follow the message of a crash in Go.
+  private static final Pattern GOROUTINE_DUMP = Pattern.compile("\n+goroutine \\d");
+
   /// Signal names by exit code.
   private static final Map<Integer, String> SIGNALS =
       Map.of(
@@ -235,9 +238,7 @@ public final class CrashCheck {
                     isCrash ? "crashed" : "exited",
                     description,
                     cause,
-                    exit.output().isBlank()
-                        ? ""
-                        : "; its last output: " + toSingleLine(lastWords(exit.output())))
+                    exit.output().isBlank() ? "" : "; its last output: " + lastWords(exit.output()))
             + causes(exit.output());
     String node = exited.entry().node();
     if (EXTERNAL_SIGNALS.contains(code)) {
@@ -311,16 +312,15 @@ public final class CrashCheck {
             Violation.NO_CRASH, Violation.Kind.CRASH, List.of(node), nanos, evidence, place));
   }
 
-  /// Returns the part of a node's output that may explain its exit. Without a crash message or a
-  /// stack trace, that is its last error, or else its last lines.
-  private static String lastWords(String output) {
+  /// Returns the part of a node's output that may explain its exit, in one line. Without a crash
+  /// message or a stack trace, that is its last error, or else its last lines.
+  static String lastWords(String output) {
     if (CrashPatterns.isCrash(output) || CrashPatterns.finalTrace(output).isPresent()) {
-      return output;
+      return toSingleLine(GOROUTINE_DUMP.split(output, 2)[0]);
     }
     List<String> lines = output.strip().lines().toList();
-    return CrashPatterns.finalError(output)
-        .orElse(
-            String.join("\n", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size())));
+    List<String> last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
+    return toSingleLine(CrashPatterns.finalError(output).orElse(String.join("\n", last)));
   }
 
   /// Returns the causes of a Java exception as further lines of evidence.

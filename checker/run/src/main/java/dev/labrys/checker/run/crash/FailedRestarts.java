@@ -46,7 +46,7 @@ final class FailedRestarts {
 
   /// Returns at most one violation per node.
   List<CheckResult> checkResults() {
-    return byNode.values().stream().map(FailedRestarts::result).toList();
+    return byNode.values().stream().map(this::result).toList();
   }
 
   /// Returns whether a crash of `node` is part of a failed restart, and so not a second bug.
@@ -128,8 +128,14 @@ final class FailedRestarts {
         .anyMatch(start -> start > fromNanos && start < toNanos);
   }
 
-  private static CheckResult result(Failure failure) {
+  /// Dates the violation at the first start that failed. The next may come many faults later.
+  private CheckResult result(Failure failure) {
     Timed<Entry.Exited> last = failure.exits().getLast();
+    Timed<Entry.Exited> first =
+        failure.exits().stream()
+            .filter(exited -> exited.nanos() >= failure.fromNanos() && isNodeFailure(exited))
+            .findFirst()
+            .orElse(last);
     String node = last.entry().node();
     String output = last.entry().exit().output();
     return new CheckResult.Violated(
@@ -138,14 +144,13 @@ final class FailedRestarts {
             "restart",
             Violation.Kind.FAILED_RESTART,
             List.of(node),
-            last.nanos(),
-            "%s exited on %d consecutive starts after %s at %s; its last output: %s"
+            first.nanos(),
+            "%s exited on %d consecutive starts after %s; its last output: %s"
                     .formatted(
                         node,
                         failure.exits().size(),
                         failure.cause().fault(),
-                        Timed.seconds(failure.cause().startNanos()),
-                        CrashCheck.toSingleLine(output))
+                        CrashCheck.lastWords(output))
                 + CrashCheck.causes(output),
             CrashPlace.ofOutput(output)));
   }

@@ -59,7 +59,7 @@ final class CrashCheckTest {
         .extracting(CheckResult::reason)
         .containsExactly(
             "crash: 3.00 s after the start, n1 crashed with exit code 2; its last output: panic:"
-                + " index out of range goroutine 1");
+                + " index out of range");
   }
 
   @ParameterizedTest

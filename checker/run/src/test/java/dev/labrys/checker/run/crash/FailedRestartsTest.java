@@ -55,6 +55,17 @@ final class FailedRestartsTest {
   }
 
   @Test
+  void datesTheViolationAtTheFirstStartThatFailed() {
+    restartAfter("n1", STOPS_PROCESS);
+    exits(1, EOF, 2);
+    long firstNanos = run.nanos();
+    restartAfter("n2", STOPS_PROCESS);
+    exits(1, EOF, 3);
+
+    assertThat(violations()).extracting(Violation::timeNanos).containsExactly(firstNanos);
+  }
+
+  @Test
   void givesTriggeredPowerLossTheSameIdentity() {
     run.inject("n1", MAY_RESTART_PROCESS, LOSES_UNSYNCED_DATA);
     run.after(1).record(new Entry.TriggerFired("n1"));

@@ -132,9 +132,7 @@ public final class CampaignScreen implements ProgressMonitor {
         .findFirst()
         .filter(first -> !told.contains(first.story().withHints(List.of())))
         .ifPresent(first -> {
-          terminal.say(
-              "The %srun of %s:\n\n"
-                  .formatted(first.directories().size() > 1 ? "shrunk " : "", first.title()));
+          terminal.say("A run of %s:\n\n".formatted(first.title()));
           tell(first.story());
         });
     terminal.print(text.terminal(published.describePage(terminal::displayPath), terminal.style()));
