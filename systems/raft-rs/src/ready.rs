@@ -121,7 +121,8 @@ impl Node {
         for (id, read) in
             self.reads.extract_if(.., |_, read| read.index.is_some_and(|index| index <= applied))
         {
-            self.env.report(Event::ReadAt { id, index: read.index.expect("the read has an index") });
+            self.env
+                .report(Event::ReadAt { id, index: read.index.expect("the read has an index") });
             self.env.reply(id, Reply::Ok(log.store.apply(&read.command)));
         }
         if applied - log.last_in_snapshot().index >= self.settings.snapshot_entries {
