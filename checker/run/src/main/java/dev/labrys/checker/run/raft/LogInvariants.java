@@ -281,7 +281,7 @@ final class LogInvariants {
   /// Returns whether `node` is a replica of an entry. Without a global order, only what `leader`
   /// has received shows that.
   boolean isReplica(NodeView leader, NodeView node, Position entry) {
-    return isOrdered || node.equals(leader)
+    return (isOrdered || node.equals(leader))
         ? hasStored(node, entry)
         : mayHaveAcknowledged(leader, node.number(), entry);
   }
