@@ -52,13 +52,18 @@ public record BuildCache(Path root) {
         name,
         key,
         folder -> {
-          if (!Files.exists(folder.resolve(COMPLETE))) {
+          if (!isComplete(folder)) {
             deleteUnused();
             FileTrees.empty(folder);
             task.run(folder);
             Files.createFile(folder.resolve(COMPLETE));
           }
         });
+  }
+
+  /// Returns whether a folder is one that [#computeIfAbsent] has filled.
+  public static boolean isComplete(Path folder) {
+    return Files.exists(folder.resolve(COMPLETE));
   }
 
   /// Runs `task` in the folder for a key, which has what earlier tasks left there.

@@ -286,13 +286,7 @@ record Launcher(SystemFile file, Builds builds, Settings settings, String image)
         }
       }
       for (String program : programs) {
-        Path folder = PreparationFields.installationOf(Path.of(program));
-        // A folder such as /usr/local holds much more than this server.
-        paths.add(
-            folder.toString().matches("/|/usr|/usr/local")
-                    || folder.equals(Path.of(System.getProperty("user.home")))
-                ? Path.of(program)
-                : folder);
+        paths.addAll(PreparationFields.filesOf(Path.of(program)));
       }
     }
     return paths;

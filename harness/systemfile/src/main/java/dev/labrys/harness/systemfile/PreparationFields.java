@@ -1,4 +1,6 @@
 package dev.labrys.harness.systemfile;
+import java.nio.file.Files;
+import dev.labrys.cluster.host.BuildCache;
 
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.Doc;
@@ -41,6 +43,8 @@ record PreparationFields(
             "Enables `hunt --coverage`. It adds the setting `coverage`, which is then `true`, so"
                 + " that `build` can instrument the code.")
         Optional<CoverageTool> coverage) {
+  private static final List<String> CODE_FOLDERS =
+      List.of("bin", "sbin", "shims", "lib", "lib64", "libexec", "libs", "share");
 
   /// Checks that all programs are installed.
   ///
@@ -79,7 +83,23 @@ record PreparationFields(
     return folders;
   }
 
-  static Path installationOf(Path program) {
+  /// Returns what a program needs on another machine. Unless Labrys has installed it, the rest of
+  /// its folder may be a user's project, with secrets.
+  static List<Path> filesOf(Path program) {
+    Path prefix = installationOf(program);
+    if (BuildCache.isComplete(prefix)) {
+      return List.of(prefix);
+    }
+    // A folder such as /usr/local holds much more than this server.
+    if (prefix.equals(program.getParent())
+        || prefix.toString().matches("/|/usr|/usr/local")
+        || prefix.equals(Path.of(System.getProperty("user.home")))) {
+      return List.of(program);
+    }
+    return CODE_FOLDERS.stream().map(prefix::resolve).filter(Files::exists).toList();
+  }
+
+  private static Path installationOf(Path program) {
     Path folder = program.resolveSibling("");
     return Stream.of("bin", "sbin", "shims").anyMatch(folder::endsWith)
         ? folder.resolveSibling("")

@@ -271,6 +271,18 @@ final class SystemFileTest {
   }
 
   @Test
+  void hostsGetAProgramWithoutTheProjectAroundIt() throws IOException {
+    for (String name : List.of("bin", "lib", "secrets")) {
+      Files.createDirectories(folder.resolve(name));
+    }
+
+    assertThat(PreparationFields.filesOf(folder.resolve("bin/store")))
+        .containsExactly(folder.resolve("bin"), folder.resolve("lib"));
+    assertThat(PreparationFields.filesOf(folder.resolve("store")))
+        .containsExactly(folder.resolve("store"));
+  }
+
+  @Test
   void imageIsNameOrDockerfile() throws IOException {
     SystemSettings containers = SystemSettings.of(Deployment.CONTAINERS);
 
