@@ -16,9 +16,16 @@ record ClusterLock(Client client, Value owner) implements Closeable {
   private static final String MODEL = "cas-register";
   private static final Value KEY = Value.of("claim");
   private static final Value FREE = Value.of("free");
-  private static final int MAX_CLAIMS = 10;
+  private static final Action READ = new Action(MODEL, "read", KEY, Value.nil());
+  private static final int MAX_ATTEMPTS = 10;
   private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /// Returns the value that the lock should have, given the one that it has.
+  @FunctionalInterface
+  private interface Change {
+    Value apply(Value current) throws IOException;
+  }
 
   /// Acquires the lock for this process. A stale lock left by a terminated local process is
   /// ignored.
@@ -28,7 +35,14 @@ record ClusterLock(Client client, Value owner) implements Closeable {
   static ClusterLock acquire(Client client) throws IOException {
     ClusterLock claim = new ClusterLock(client, Value.of(OwnerTag.next().text()));
     try {
-      claim.claim();
+      claim.update(current -> {
+        if (!current.equals(claim.owner) && isHeld(current)) {
+          throw new IOException(
+              "another run is testing this cluster; if it has finished, `labrys clean --all FILE`"
+                  + " releases its claim");
+        }
+        return claim.owner;
+      });
       return claim;
     } catch (IOException | RuntimeException e) {
       client.close();
@@ -36,33 +50,35 @@ record ClusterLock(Client client, Value owner) implements Closeable {
     }
   }
 
-  /// Repeats the claim until it is read back. No reply to the claim itself proves anything: it may
-  /// have been refused only for the moment, or may still take effect.
-  private void claim() throws IOException {
-    String refusal = "";
-    for (int attempt = 0; attempt < MAX_CLAIMS; attempt++) {
-      Value previous = read(client);
-      if (previous.equals(owner)) {
-        return;
+  /// Repeats a change until it is read back. No reply to the change itself proves anything: it may
+  /// have been refused only for the moment, or may still take effect. After a failure, the client
+  /// turns to another node.
+  private void update(Change change) throws IOException {
+    String failure = "";
+    long deadline = System.nanoTime() + 2 * TIMEOUT.toNanos();
+    for (int attempt = 0; attempt < MAX_ATTEMPTS && System.nanoTime() < deadline; attempt++) {
+      Reply reply = client.invoke(READ, TIMEOUT);
+      if (reply.outcome() instanceof Outcome.Ok(Value current)) {
+        Value wanted = change.apply(current);
+        if (wanted.equals(current)) {
+          return;
+        }
+        reply =
+            client.invoke(new Action(MODEL, "cas", KEY, Value.sequence(current, wanted)), TIMEOUT);
       }
-      if (isHeld(previous)) {
-        throw new IOException(
-            "another run is testing this cluster; if it has finished, `labrys clean --all FILE`"
-                + " releases its claim");
-      }
-      Reply reply = replace(previous, owner);
       if (!(reply.outcome() instanceof Outcome.Ok)) {
-        refusal = reply.remark();
+        failure = reply.remark();
         Await.sleep(RETRY_INTERVAL);
       }
     }
     throw new IOException(
-        "can't take the lock of the cluster, which needs compare-and-set: " + refusal);
+        "can't change the lock of the cluster, which needs a majority and compare-and-set: "
+            + failure);
   }
 
   /// Returns the current value of the lock.
   static Value read(Client client) throws IOException {
-    Reply reply = client.invoke(new Action(MODEL, "read", KEY, Value.nil()), TIMEOUT);
+    Reply reply = client.invoke(READ, TIMEOUT);
     if (reply.outcome() instanceof Outcome.Ok(Value value)) {
       return value;
     }
@@ -75,32 +91,29 @@ record ClusterLock(Client client, Value owner) implements Closeable {
         && !OwnerTag.parse(owner).map(OwnerTag::isGone).orElse(false);
   }
 
-  private Reply replace(Value previous, Value replacement) {
-    return client.invoke(
-        new Action(MODEL, "cas", KEY, Value.sequence(previous, replacement)), TIMEOUT);
-  }
-
   /// Releases the lock held by a terminated run.
   ///
   /// @param isForced whether to release the lock even if its run may be active
   /// @throws IOException if the run may still be active
   static void releaseStale(Client client, boolean isForced) throws IOException {
-    try (ClusterLock claim = new ClusterLock(client, FREE)) {
-      Value currentOwner = read(client);
-      if (isHeld(currentOwner) && !isForced) {
-        throw new IOException(
-            "a run on this or another machine may still be testing this cluster; use --all to"
-                + " clean up anyway");
-      }
-      claim.replace(currentOwner, FREE);
+    try (client) {
+      new ClusterLock(client, FREE)
+          .update(current -> {
+            if (isHeld(current) && !isForced) {
+              throw new IOException(
+                  "a run on this or another machine may still be testing this cluster; use --all to"
+                      + " clean up anyway");
+            }
+            return FREE;
+          });
     }
   }
 
   /// Releases this lock.
   @Override
-  public void close() {
+  public void close() throws IOException {
     try (client) {
-      replace(owner, FREE);
+      update(current -> current.equals(owner) ? FREE : current);
     }
   }
 }

@@ -21,6 +21,7 @@ final class ClusterLockTest {
   private static final class Register implements Client {
     private final Deque<Reply> firstReplies;
     private Value value = Value.nil();
+    private int refusals;
 
     Register(Reply... firstReplies) {
       this.firstReplies = new ArrayDeque<>(List.of(firstReplies));
@@ -28,6 +29,9 @@ final class ClusterLockTest {
 
     @Override
     public Reply invoke(Action action, Duration timeout) {
+      if (refusals-- > 0) {
+        return Reply.failed("not connected");
+      }
       if (action.function().equals("read")) {
         return Reply.of(new Outcome.Ok(value));
       }
@@ -59,12 +63,26 @@ final class ClusterLockTest {
   }
 
   @Test
+  void isReleasedAlthoughTheFirstNodeIsDown() throws IOException {
+    Register register = new Register();
+    try (ClusterLock _ = ClusterLock.acquire(register)) {
+      register.refusals = 1;
+    }
+    assertThat(register.value).isEqualTo(Value.of("free"));
+
+    register.value = Value.of("another run");
+    register.refusals = 1;
+    ClusterLock.releaseStale(register, true);
+    assertThat(register.value).isEqualTo(Value.of("free"));
+  }
+
+  @Test
   void failsIfTheClaimIsNeverReadBack() {
     Register register =
         new Register(
             Collections.nCopies(100, Reply.of(new Outcome.Ok(Value.nil()))).toArray(Reply[]::new));
 
     assertThatThrownBy(() -> ClusterLock.acquire(register))
-        .hasMessageContaining("can't take the lock");
+        .hasMessageContaining("can't change the lock");
   }
 }
