@@ -214,8 +214,10 @@ final class ShellNode implements ExistingNode {
       return Optional.empty();
     } catch (IOException e) {
       return Optional.of(
-          "can't signal the process of %s; check 'pid' and 'as-root': %s"
-              .formatted(id, ExternalCommand.cause(e)));
+          client().isOpen()
+              ? "can't signal the process of %s; check 'pid' and 'as-root': %s"
+                  .formatted(id, ExternalCommand.cause(e))
+              : "%s does not accept connections at %s: start it".formatted(id, client()));
     }
   }
 

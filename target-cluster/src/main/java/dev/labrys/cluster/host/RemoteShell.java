@@ -1,10 +1,10 @@
 package dev.labrys.cluster.host;
+import java.io.Closeable;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// A host behind a local command, such as `ssh n1`, to which a command line is appended as one
 /// argument.
@@ -33,8 +33,8 @@ public final class RemoteShell implements ShellHost {
   private final List<String> prefix;
   private final String rootPrefix;
 
-  /// The folder of the socket through which commands share an SSH connection.
-  private final Optional<Path> sockets;
+  /// Deletes the socket through which commands share an SSH connection.
+  private final Closeable socket;
 
   /// @param words the local command
   /// @param rootPrefix what makes a command run as root there, such as `sudo -n`; may be empty
@@ -45,11 +45,11 @@ public final class RemoteShell implements ShellHost {
     if (Path.of(words.getFirst()).endsWith("ssh")) {
       // The path of a socket is limited to about 100 bytes.
       Path folder = new TemporaryFolders(Path.of("/tmp")).create("ssh");
-      this.sockets = Optional.of(folder);
+      this.socket = TemporaryFolders.deleteLater(folder);
       prefix.addAll(1, SSH_OPTIONS.stream().map(option -> "-o" + option).toList());
       prefix.add(1, "-oControlPath=" + folder.resolve("s"));
     } else {
-      this.sockets = Optional.empty();
+      this.socket = () -> {};
     }
   }
 
@@ -81,8 +81,6 @@ public final class RemoteShell implements ShellHost {
 
   @Override
   public void close() throws IOException {
-    if (sockets.isPresent()) {
-      FileTrees.delete(sockets.get());
-    }
+    socket.close();
   }
 }
