@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use labrys::{Env, Event, Position, Role, Summary, Vote};
 use protobuf::Message as _;
-use raft::StateRole;
 use raft::prelude::*;
+use raft::{INVALID_INDEX, StateRole};
 
 use crate::decode_id;
 use crate::storage::Log;
@@ -125,6 +125,10 @@ fn summarize(m: &Message) -> Summary {
         MsgRequestVoteResponse => Summary::VoteResponse { term, granted },
         MsgAppend => Summary::AppendRequest { term, previous: Some(last) },
         MsgHeartbeat => Summary::AppendRequest { term, previous: None },
+        // A request for a snapshot is sent as a rejection, but may prove a match.
+        MsgAppendResponse if m.request_snapshot != INVALID_INDEX && m.log_term == term => {
+            Summary::AppendResponse { term, matched: Some(m.reject_hint) }
+        }
         MsgAppendResponse | MsgHeartbeatResponse => {
             Summary::AppendResponse { term, matched: granted.then_some(m.index) }
         }
