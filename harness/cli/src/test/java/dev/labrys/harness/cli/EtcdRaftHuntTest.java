@@ -106,7 +106,7 @@ final class EtcdRaftHuntTest {
     CommandLineResult hunt =
         hunt("--set library=./raft --set fixes=all --runs 200 --fail-fast --no-shrink");
 
-    assertThat(hunt.out()).contains("new: Linearizable Reads in");
+    assertThat(hunt.out()).contains("Linearizable Reads is violated");
   }
 
   @Test

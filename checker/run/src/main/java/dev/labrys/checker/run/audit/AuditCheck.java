@@ -113,7 +113,9 @@ public final class AuditCheck {
       return UnusableReplies.backlog(CHECKER, problem + " in time");
     }
     // Servers that have never served may only have been set up wrongly.
-    if (!replicas.hadEnoughTime(step) || record.operations().stream().noneMatch(Operation::isOk)) {
+    boolean mayBeMisconfigured =
+        !events.hasLibraryNodes() && record.operations().stream().noneMatch(Operation::isOk);
+    if (!replicas.hadEnoughTime(step) || mayBeMisconfigured) {
       return result(Status.INCONCLUSIVE, "%s (%s)".formatted(problem, reads.error()));
     }
     return new CheckResult.Violated(

@@ -468,11 +468,11 @@ public final class LivenessCheck {
                   ? ""
                   : " while the other nodes had a client: use at least one client for each node"));
     }
-    if (windows.isEmpty()) {
+    if (windows.stream().noneMatch(each -> stalls.leaveBound(each.fromNanos(), each.toNanos()))) {
       return CheckResult.StatusOnly.unchecked(
           CHECKER,
-          "no period with a healthy majority lasted for the bound of %s, so only the final recovery was tested"
-              .formatted(Timed.seconds(boundNanos)));
+          "no period with a healthy majority lasted for the bound of %s, so only the final recovery was tested%s"
+              .formatted(Timed.seconds(boundNanos), describeStalls(0, events.loadEndNanos())));
     }
     long degradedNanos = health.judgedNanos(health::lacksMinority);
     return new CheckResult.StatusOnly(

@@ -228,9 +228,13 @@ final class CommitInvariants {
                   node)
               .about(index));
     }
-    if (!features.contains(Feature.LOG)) {
-      return;
+    if (features.contains(Feature.LOG)) {
+      requireReplicated(node, index);
     }
+  }
+
+  private void requireReplicated(NodeView node, long index) {
+    long term = node.state.term();
     Position entry = node.log.at(index);
     IntPredicate hasStored = storing(node, entry);
     // An entry that every voter has can't be overwritten (§5.4.2).

@@ -71,6 +71,7 @@ final class LivenessCheckTest {
     run.heal(cut);
     until(14, this::serve);
     run.phase(Entry.Phase.QUIET);
+    run.finish();
     assertThat(LivenessCheck.check(run.recorder().toRecord()))
         .extracting(CheckResult::label)
         .containsExactly("valid", "unchecked");
@@ -152,6 +153,14 @@ final class LivenessCheckTest {
         });
 
     verdict(expected);
+  }
+
+  @Test
+  void saysThatNothingWasJudgedIfStallsLeaveLessThanTheBound() {
+    run.stall(1, 12);
+    until(14, this::serve);
+
+    assertThat(verdict(Status.VALID)).startsWith("no period with a healthy majority lasted");
   }
 
   @Test
