@@ -1,6 +1,6 @@
 package dev.labrys.cluster.host;
-import java.io.Closeable;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package dev.labrys.harness.systemfile;
-import java.nio.file.Files;
-import dev.labrys.cluster.host.BuildCache;
 
 import dev.labrys.cluster.SystemMissingException;
 import dev.labrys.cluster.config.Doc;
+import dev.labrys.cluster.host.BuildCache;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.harness.systemfile.Placeholder.Accepts;
 import dev.labrys.harness.systemfile.Placeholder.Scope;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
