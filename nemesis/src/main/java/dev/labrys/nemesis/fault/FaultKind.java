@@ -525,6 +525,8 @@ public enum FaultKind {
     return options;
   }
 
+  /// Parses the values of options, given by name.
+  ///
   /// @throws InvalidInputException if an option is unknown or malformed
   public Map<FaultOption<?>, Object> parseOptions(Map<String, String> texts) {
     Map<String, FaultOption<?>> known = options(texts.keySet());
