@@ -29,7 +29,7 @@ analyze: ## Run Error Prone and NullAway
 	$(MVN) --fail-at-end -Panalysis process-classes
 
 lint: analyze lint-scripts ## Run all static checks, including formatting and layering
-	$(MVN) test -Dtags=lint
+	$(MVN) test dependency:analyze-only -Dtags=lint
 
 lint-scripts: ## Check the scripts, the workflows, and the formatting of Go and Rust
 	failed=0; \

@@ -469,6 +469,7 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+          <!-- For analyze-only, which checks that every imported library is declared. -->
           <configuration>
             <failOnWarning>true</failOnWarning>
             <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
@@ -677,20 +678,6 @@
       <build>
         <pluginManagement>
           <plugins>
-          <plugin>
-            <!-- Every library that the code imports must be declared. -->
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>imports-are-declared</id>
-                <phase>process-classes</phase>
-                <goals>
-                  <goal>analyze-only</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>

@@ -41,6 +41,10 @@
     </dependency>
     <dependency>
       <groupId>dev.labrys</groupId>
+      <artifactId>labrys-workload</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.labrys</groupId>
       <artifactId>labrys-nemesis</artifactId>
     </dependency>
     <dependency>

@@ -15,6 +15,8 @@ public record PublishedResults(
     ResultsFolder folder,
     Map<String, Path> attachments,
     boolean isSaved) {
+  /// Returns the summary of these results.
+  ///
   /// @param display converts a path to the form in which it is shown
   public Summary summary(UnaryOperator<Path> display) {
     return new Summarizer(results, earlier, folder, display).summary();
