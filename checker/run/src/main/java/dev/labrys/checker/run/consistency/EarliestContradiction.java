@@ -33,7 +33,8 @@ final class EarliestContradiction {
     return verdict;
   }
 
-  /// Without that, leaving out the operations of one key could create a contradiction in another.
+  /// Returns whether keys are checked separately. Otherwise, leaving out the operations of one key
+  /// could create a contradiction in another.
   private static boolean hasIndependentKeys(Verdict.Invalid verdict) {
     Verdict.Counterexample counterexample = verdict.counterexample();
     return verdict.effort().partitions() > 1

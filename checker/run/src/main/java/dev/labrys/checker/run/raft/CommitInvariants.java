@@ -262,7 +262,8 @@ final class CommitInvariants {
                   node)
               .about(index));
     } else if (entry.term() == term && !isCommitQuorum(node, hasAcknowledged)) {
-      // Some adapters can't tell which entry of an earlier term a response confirms.
+      // Only entries of this term are judged, because some adapters can't tell which entry of an
+      // earlier term a response confirms.
       waivers.raise(
           Invariant.COMMITMENT
               .violated(

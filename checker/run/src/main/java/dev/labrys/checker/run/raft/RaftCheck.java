@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Checks the [RaftInvariantChecker] on the events of a run, up to the first violation. It can
+/// Runs the [RaftInvariantChecker] on the events of a run, up to the first violation. It can
 /// consume them as they happen, or from the record. Not thread-safe.
 ///
 /// If a fault [excuses][FailureExcuses] that violation, it is reported as excused. Later events are
