@@ -97,6 +97,12 @@ public record RunRecord(RunHistory history, RunEvents events, Optional<Path> nod
     return history.whole().operations();
   }
 
+  /// Returns whether the servers have served no request. The record then can't tell a bug from a
+  /// wrong setup. That doubt does not arise for a library, whose nodes Labrys has set up itself.
+  public boolean mayBeMisconfigured() {
+    return !events.hasLibraryNodes() && operations().stream().noneMatch(Operation::isOk);
+  }
+
   /// Passes the events of nodes to an observer. Their times are on the clock of the [Entry.Origin].
   ///
   /// @param untilNanos the time of the last event to pass, on that clock

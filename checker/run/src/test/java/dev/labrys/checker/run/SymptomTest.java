@@ -25,7 +25,7 @@ final class SymptomTest {
             monotone-commit-index monotone-term vote-durability vote-granting log-durability
             apply-order linearizable-reads current-voters membership-overlap exactly-once
             livelock hang resource-exhaustion
-            read-quorum unanswered-request
+            read-quorum unanswered-request confirmed-commitment
             """
                 .split("\\s+"));
   }

@@ -106,7 +106,10 @@ final class EtcdRaftHuntTest {
     CommandLineResult hunt =
         hunt("--set library=./raft --set fixes=all --runs 200 --fail-fast --no-shrink");
 
-    assertThat(hunt.out()).contains("Linearizable Reads is violated");
+    assertThat(hunt.exitCode()).as(hunt.toString()).isOne();
+    assertThat(hunt.out())
+        .contains("Linearizable Reads is violated", "was committed before the read arrived")
+        .doesNotContain("known cause");
   }
 
   @Test

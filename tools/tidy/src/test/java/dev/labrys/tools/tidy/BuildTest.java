@@ -40,12 +40,16 @@ final class BuildTest {
   /// A bare name is looked up on the PATH, whose Java may be too old. Scripts are given the JDK.
   @Test
   void buildStartsOnlyProgramsOfItsOwnJdk() {
+    Pattern command = Pattern.compile("<executable>(.*)</executable>\\s*(.*)");
+
     assertThat(
             Checkout.files("pom.xml").stream()
-                .flatMap(pom -> Checkout.text(pom).orElseThrow().lines())
-                .filter(line -> line.contains("<executable>") && !line.contains(">mdbook<")))
+                .flatMap(pom -> command.matcher(Checkout.text(pom).orElseThrow()).results())
+                .filter(found -> !found.group(1).equals("mdbook")))
         .isNotEmpty()
-        .allMatch(line -> line.matches(".*<executable>\\$\\{(java.home}/bin|project.basedir})/.*"));
+        .allMatch(found ->
+            found.group(1).startsWith("${java.home}/bin/")
+                || (found.group(1).endsWith(".sh") && found.group(2).contains("${java.home}")));
   }
 
   @Test

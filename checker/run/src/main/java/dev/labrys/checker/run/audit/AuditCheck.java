@@ -4,7 +4,6 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.liveness.UnusableReplies;
-import dev.labrys.history.Operation;
 import dev.labrys.history.record.AuditStep;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
@@ -112,10 +111,7 @@ public final class AuditCheck {
     if (replicas.isBacklogged(step)) {
       return UnusableReplies.backlog(CHECKER, problem + " in time");
     }
-    // Servers that have never served may only have been set up wrongly.
-    boolean mayBeMisconfigured =
-        !events.hasLibraryNodes() && record.operations().stream().noneMatch(Operation::isOk);
-    if (!replicas.hadEnoughTime(step) || mayBeMisconfigured) {
+    if (!replicas.hadEnoughTime(step) || record.mayBeMisconfigured()) {
       return result(Status.INCONCLUSIVE, "%s (%s)".formatted(problem, reads.error()));
     }
     return new CheckResult.Violated(

@@ -112,10 +112,9 @@ public final class LivenessCheck {
   }
 
   private List<CheckResult> check() {
-    if (!events.hasLibraryNodes()
+    if (record.mayBeMisconfigured()
         && events.start(Entry.Phase.QUIET).isPresent()
-        && !requests.isEmpty()
-        && requests.stream().noneMatch(Request::isOk)) {
+        && !requests.isEmpty()) {
       return List.of(neverServed());
     }
     List<HealthyWindow> windows = health.judgedWindows();
@@ -160,7 +159,6 @@ public final class LivenessCheck {
         : List.copyOf(violations.values());
   }
 
-  /// Without a single success, the record can't tell a bug from servers that were set up wrongly.
   private CheckResult neverServed() {
     Map<String, Long> errors =
         requests.stream()

@@ -265,7 +265,7 @@ final class CommitInvariants {
       // Only entries of this term are judged, because some adapters can't tell which entry of an
       // earlier term a response confirms.
       waivers.raise(
-          Invariant.COMMITMENT
+          Invariant.CONFIRMED_COMMITMENT
               .violated(
                   "%s, the leader of term %d, committed entry %s, although only %s had confirmed it in that term, which is not a majority of %s"
                       .formatted(

@@ -48,6 +48,13 @@ public enum Invariant {
       "A leader counts replicas only for entries of its own term",
       "commit index",
       "entry"),
+  CONFIRMED_COMMITMENT(
+      "Confirmed Commitment",
+      "Figure 2",
+      "A leader counts only the acknowledgments that it has received in its current term",
+      "commit index",
+      "entry",
+      "acknowledgment with an index"),
   MONOTONE_COMMIT_INDEX(
       "Monotone Commit Index",
       "Figure 2",

@@ -290,8 +290,13 @@ final class LogInvariants {
   /// acknowledgments have no indexes, whether it may have. One from an earlier term may refer to
   /// another log.
   boolean mayHaveAcknowledged(NodeView leader, int follower, Position entry) {
-    return matchIndexes.isEmpty()
+    return !hasIndexedAcknowledgments()
         || matchIndex(leader, leader.state.term(), follower) >= entry.index();
+  }
+
+  /// Returns whether any leader has received an acknowledgment that names an index.
+  boolean hasIndexedAcknowledgments() {
+    return !matchIndexes.isEmpty();
   }
 
   long matchIndex(NodeView leader, long term, int follower) {

@@ -165,6 +165,9 @@ public final class RaftInvariantChecker implements Observer {
     reads.received(node(message.to()), envelope);
     elections.received(node(message.to()), envelope.from(), message.summary());
     logs.received(node(message.to()), envelope.from(), message.summary());
+    if (logs.hasIndexedAcknowledgments()) {
+      seen.add("acknowledgment with an index");
+    }
   }
 
   @Override

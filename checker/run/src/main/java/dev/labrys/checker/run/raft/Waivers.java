@@ -18,6 +18,7 @@ public record Waivers(Set<Invariant> invariants) {
       List.of(
           Invariant.COMMITMENT,
           Invariant.OWN_TERM_COMMITMENT,
+          Invariant.CONFIRMED_COMMITMENT,
           Invariant.MONOTONE_COMMIT_INDEX,
           Invariant.VOTE_GRANTING,
           Invariant.LOG_DURABILITY,

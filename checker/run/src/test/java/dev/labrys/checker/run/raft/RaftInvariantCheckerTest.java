@@ -130,7 +130,13 @@ final class RaftInvariantCheckerTest {
         new Violation(Invariant.COMMITMENT, "does not lead", REPLICATED + "2: follower 1 1 1"),
         new Violation(Invariant.COMMITMENT, "its log ends", COMMITTED + "3: follower 1 0 1"),
         new Violation(
-            Invariant.OWN_TERM_COMMITMENT, "counting its replicas", REELECTED + "1: leader 2 1 1"));
+            Invariant.OWN_TERM_COMMITMENT, "counting its replicas", REELECTED + "1: leader 2 1 1"),
+        new Violation(
+            Invariant.CONFIRMED_COMMITMENT,
+            "only [n1] had confirmed it",
+            REPLICATED
+                + "1: receive 2; entry 2 1 8; durable 2 1\n"
+                + "2: entry 2 1 8; durable 2 1; ack 1 1 2\n1: leader 1 1 2"));
   }
 
   static List<Violation> nodeAndClientViolations() {

@@ -290,7 +290,8 @@ final class RelaxedInvariantsTest {
             1: %sleader 2 1 2\
             """;
 
-    cluster.rejects(script.formatted(""), Invariant.COMMITMENT, "only [n1] had confirmed it");
+    cluster.rejects(
+        script.formatted(""), Invariant.CONFIRMED_COMMITMENT, "only [n1] had confirmed it");
     cluster.accepts(script.formatted("receive 2; "));
   }
 
