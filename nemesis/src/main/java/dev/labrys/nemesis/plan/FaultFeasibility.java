@@ -91,7 +91,7 @@ public record FaultFeasibility(List<RandomFaults> faults, List<Unsupported> unsu
             new RandomFaults(selection.name(), subset, selection.interval(), selection.duration()));
       }
       if (subset.size() < selection.faults().size()) {
-        String name = subset.isEmpty() ? selection.name() : selection.name() + " in part";
+        String name = subset.isEmpty() ? selection.name() : "some forms of " + selection.name();
         excluded.add(new Unsupported(name, reason.apply(selection.faults())));
       }
     }

@@ -68,7 +68,7 @@ final class FaultFeasibilityTest {
         .containsExactly(List.of(Fault.parse("kill:target=one")));
     assertThat(feasible.unsupported())
         .extracting(FaultFeasibility.Unsupported::name)
-        .containsExactly("kill in part");
+        .containsExactly("some forms of kill");
   }
 
   @Test

@@ -146,7 +146,7 @@ final class CellCampaign {
       return builder.time(Collections.max(List.of(time, builder.build().timeForPlan()))).build();
     }
     if (!mix.faults().equals(MatrixCell.Mix.AVAILABILITY)) {
-      return builder.faults("auto:" + mix.faults()).time(time).build();
+      return builder.faults(mix.selection()).time(time).build();
     }
     Capabilities possible = executor.drivers().of(cluster).capabilities();
     Duration recovery = cluster.recovery(cell.testSettings());

@@ -99,7 +99,12 @@ public record MatrixCell(
 
     /// Returns a builder of runs with a light load, and those faults that the cluster supports.
     public ExperimentBuilder on(ClusterPlan cluster) {
-      return on(cluster, TestSettings.NONE).faults("auto:" + faults);
+      return on(cluster, TestSettings.NONE).faults(selection());
+    }
+
+    /// Returns the value of `--faults` that skips what a cluster does not support.
+    String selection() {
+      return faults.equals("none") ? faults : "auto:" + faults;
     }
 
     /// Returns a builder without any faults.

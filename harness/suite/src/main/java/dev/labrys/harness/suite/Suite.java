@@ -25,7 +25,6 @@ import dev.labrys.nemesis.fault.Fault;
 import dev.labrys.nemesis.fault.FaultKind;
 import dev.labrys.nemesis.liveness.GrayFailure;
 import dev.labrys.nemesis.plan.Plan;
-import dev.labrys.nemesis.plan.RandomFaults;
 import dev.labrys.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -423,8 +422,9 @@ public record Suite(
       return MatrixCell.Mix.HUNT;
     }
     if (!Plan.isPath(faults)) {
-      YamlFields.parse(yaml, text -> RandomFaults.parse(text, election));
-      return new MatrixCell.Mix(workload, faults);
+      MatrixCell.Mix mix = new MatrixCell.Mix(workload, faults);
+      YamlFields.parse(yaml, _ -> Plan.select(mix.selection(), election));
+      return mix;
     }
     try {
       Plan plan = PlanFile.read(target.directory(), faults, election);

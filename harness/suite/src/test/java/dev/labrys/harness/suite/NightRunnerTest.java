@@ -71,6 +71,16 @@ final class NightRunnerTest {
   }
 
   @Test
+  void columnWithoutFaultsPasses() throws IOException {
+    String text = TEXT.replaceAll("faults: .*", "availability: no\nfaults: [none]");
+
+    Results results =
+        night(text, Optional.empty(), 1, ProgressMonitor.NONE).perform(Deadline.none());
+
+    assertThat(results.verdict()).isEqualTo(CampaignOutcome.PASS);
+  }
+
+  @Test
   void runDeposesALeaderThatChanceHasSpared() throws IOException {
     String text =
         TEXT.replaceAll("faults: .*", "faults: ['pause:target=one,interval=1s,duration=1ms']");

@@ -27,13 +27,15 @@ public record HealthyWindow(
 
   /// Returns a clause such as `while n1 and n2 were healthy and connected`.
   String describe() {
+    if (isWhole) {
+      return "while no injected fault impaired a node or link"
+          + (hasClients ? "" : " of the cluster, but no client could reach it");
+    }
     return "while %s healthy and connected%s"
         .formatted(
-            isWhole
-                ? "all nodes were"
-                : !core.equals(leaders)
-                    ? "a majority was"
-                    : String.join(", ", core).replaceFirst(", (?=[^,]*$)", " and ") + " were",
+            core.equals(leaders)
+                ? String.join(", ", core).replaceFirst(", (?=[^,]*$)", " and ") + " were"
+                : "a majority was",
             hasClients ? "" : ", and no client could reach them");
   }
 }
