@@ -1,4 +1,5 @@
 package dev.labrys.nemesis;
+import java.util.concurrent.Future;
 
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
@@ -464,6 +465,11 @@ public final class Nemesis {
   /// Postpones the next step of the plan while `condition` holds. Call this before [#play].
   public void holdWhile(BooleanSupplier condition) {
     clock.holdWhile(() -> !isOver && condition.getAsBoolean());
+  }
+
+  /// Stops the time of the plan until `end` is done. Its faults stay in force.
+  public void suspendUntil(Future<?> end) {
+    clock.suspendUntil(end);
   }
 
   /// Returns the time for which the plan was held, or spent on upgrades and downgrades. This method

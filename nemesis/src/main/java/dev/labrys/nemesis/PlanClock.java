@@ -1,4 +1,5 @@
 package dev.labrys.nemesis;
+import java.util.concurrent.Future;
 
 import dev.labrys.cluster.time.Timeline;
 import dev.labrys.nemesis.plan.Plan;
@@ -20,6 +21,19 @@ final class PlanClock {
   /// Stops the clock whenever a task is due while `condition` holds.
   void holdWhile(BooleanSupplier condition) {
     isHeld = condition;
+  }
+
+  /// Stops the clock from now until `end` is done.
+  void suspendUntil(Future<?> end) {
+    long sinceNanos = timeline.nowNanos();
+    timeline.at(
+        sinceNanos + STEP_NANOS,
+        () -> {
+          heldNanos = heldNanos + timeline.nowNanos() - sinceNanos;
+          if (!end.isDone()) {
+            suspendUntil(end);
+          }
+        });
   }
 
   long heldNanos() {

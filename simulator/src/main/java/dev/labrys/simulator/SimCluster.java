@@ -30,6 +30,9 @@ import java.util.function.Consumer;
 
 /// A [Simulation] behind the interface of a real cluster. Its methods take no virtual time.
 public final class SimCluster implements Cluster, Cluster.Storage, Cluster.Remarks {
+  static final String NO_BANDWIDTH =
+      "the simulated network has no bandwidth: use --deploy processes or containers";
+
   static final String NO_PACKETS = "the simulated network carries messages, not packets";
 
   private final Simulation simulation;
@@ -79,6 +82,7 @@ public final class SimCluster implements Cluster, Cluster.Storage, Cluster.Remar
     Capabilities all =
         Capabilities.all()
             .without(Capability.DROP_PACKETS, NO_PACKETS)
+            .without(Capability.LIMIT_BANDWIDTH, NO_BANDWIDTH)
             .without(Capability.STALL_THREADS, "this needs a simulated binary")
             .probed(
                 Capability.OBSERVE_FILES,

@@ -175,6 +175,8 @@ final class SimNetwork {
                 drop);
         case LinkState.Unreliable unreliable -> unreliably(unreliable, arrive, drop);
         case LinkState.Lossy _ -> throw new UnsupportedOperationException(SimCluster.NO_PACKETS);
+        case LinkState.Throttled _ ->
+            throw new UnsupportedOperationException(SimCluster.NO_BANDWIDTH);
       }
     }
 

@@ -17,6 +17,7 @@ public enum Capability {
   DELAY_CLIENTS("delay and reorder client requests", Needs.SIMULATED_LIBRARY),
   CUT_ONE_WAY("cut links between nodes in one direction only", "--links proxies"),
   DELAY_LINKS("delay traffic between nodes", Needs.LINKS),
+  LIMIT_BANDWIDTH("limit the bandwidth between nodes", "real nodes with " + Needs.LINKS),
   DROP_MESSAGES(
       "drop, duplicate and reorder messages between nodes",
       "--links proxies, and the field 'framing' in the system file"),

@@ -1,4 +1,5 @@
 package dev.labrys.cluster;
+import java.util.OptionalLong;
 
 import dev.labrys.cluster.time.Timeline;
 import dev.labrys.cluster.watch.NodeLog;
@@ -302,6 +303,10 @@ public interface Cluster extends Extensible, AutoCloseable {
 
     /// Returns what `node` uses; empty if it has no visible process.
     Optional<Entry.ResourcesUsed> measure(NodeId node) throws IOException;
+
+    /// Returns the bytes that have reached `node` since the cluster started; empty if neither its
+    /// links nor a network interface of its own count them.
+    OptionalLong receivedBytes(NodeId node) throws IOException;
   }
 
   /// Nodes on other machines.

@@ -1,4 +1,7 @@
 package dev.labrys.cluster;
+import java.util.stream.Stream;
+import java.util.OptionalLong;
+import java.util.Optional;
 
 import dev.labrys.cluster.config.Durations;
 
@@ -60,6 +63,38 @@ public sealed interface LinkState {
     }
   }
 
+  /// All connections of the link together carry at most `limit` bytes per second.
+  ///
+  /// @param rest what else happens to the data; neither blocked nor throttled
+  record Throttled(long limit, Optional<LinkState> rest) implements LinkState {
+    public Throttled {
+      if (limit <= 0) {
+        throw new IllegalArgumentException("bandwidth must be positive: " + limit);
+      }
+    }
+
+    private LinkState with(LinkState other) {
+      if (other instanceof Blocked) {
+        return other;
+      }
+      return new Throttled(
+          Math.min(limit, other.bytesPerSecond().orElse(limit)),
+          Stream.concat(rest.stream(), other.unthrottled().stream()).reduce(LinkState::and));
+    }
+  }
+
+  /// Returns the limit on the bandwidth, if there is one.
+  default OptionalLong bytesPerSecond() {
+    return this instanceof Throttled throttled
+        ? OptionalLong.of(throttled.limit())
+        : OptionalLong.empty();
+  }
+
+  /// Returns this state without its limit on the bandwidth; empty if nothing else remains.
+  default Optional<LinkState> unthrottled() {
+    return this instanceof Throttled throttled ? throttled.rest() : Optional.of(this);
+  }
+
   /// The probabilities that a message is dropped, duplicated or reordered, in parts per million.
   record Chances(int drop, int duplicate, int reorder) {
     private static final int ALL = 1_000_000;
@@ -83,14 +118,15 @@ public sealed interface LinkState {
   }
 
   /// Returns the combined effect of this state and `other`: a blocked link stays blocked, delays
-  /// add up, and the higher probability wins. Message loss takes precedence over packet loss,
+  /// add up, and the higher probability and the lower bandwidth win. Message loss takes precedence over packet loss,
   /// because a proxy that drops messages does not see packets.
   default LinkState and(LinkState other) {
     return switch (this) {
       case Blocked blocked -> blocked;
+      case Throttled throttled -> throttled.with(other);
       case Delayed(long delay, long jitter) ->
           switch (other) {
-            case Blocked blocked -> blocked;
+            case Blocked _, Throttled _ -> other.and(this);
             case Delayed(long extra, long extraJitter) ->
                 new Delayed(delay + extra, jitter + extraJitter);
             case Unreliable unreliable -> unreliable.delayedBy(delay - jitter, delay + jitter);
@@ -106,13 +142,13 @@ public sealed interface LinkState {
                     unreliable.maxNanos + max);
             case Lossy(int _, long delay, long jitter) ->
                 unreliable.delayedBy(delay - jitter, delay + jitter);
-            case Blocked _, Delayed _ -> other.and(this);
+            case Blocked _, Throttled _, Delayed _ -> other.and(this);
           };
       case Lossy(int lost, long delay, long jitter) ->
           switch (other) {
             case Lossy(int otherLost, long extra, long extraJitter) ->
                 new Lossy(Math.max(lost, otherLost), delay + extra, jitter + extraJitter);
-            case Blocked _, Delayed _, Unreliable _ -> other.and(this);
+            case Blocked _, Throttled _, Delayed _, Unreliable _ -> other.and(this);
           };
     };
   }

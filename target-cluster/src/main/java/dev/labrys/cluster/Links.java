@@ -1,4 +1,5 @@
 package dev.labrys.cluster;
+import java.util.OptionalLong;
 
 import java.io.IOException;
 import java.util.Map;
@@ -39,6 +40,7 @@ public interface Links extends AutoCloseable {
         .probed(Capability.CUT_CLIENTS, unsupportedReason())
         .probed(Capability.CUT_ONE_WAY, unsupportedReason())
         .probed(Capability.DELAY_LINKS, unsupportedReason())
+        .probed(Capability.LIMIT_BANDWIDTH, unsupportedReason())
         .probed(Capability.DROP_MESSAGES, messagesUnsupportedReason())
         .without(Capability.DROP_PACKETS, unsupportedReason().orElse(NO_PACKETS));
   }
@@ -65,6 +67,11 @@ public interface Links extends AutoCloseable {
   /// Returns the links that have carried traffic. See [Cluster#usedLinks].
   default Optional<Set<DirectedLink>> used() throws IOException {
     return Optional.empty();
+  }
+
+  /// Returns the bytes that these links have carried to a node; empty if they don't count them.
+  default OptionalLong receivedBytes(NodeId node) {
+    return OptionalLong.empty();
   }
 
   @Override

@@ -1,4 +1,5 @@
 package dev.labrys.workload;
+import java.util.ArrayList;
 
 import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.run.review.Check;
@@ -56,6 +57,13 @@ public record WorkloadPlan(
   /// Returns this plan for a system that promises a level at which all parts can be checked.
   public WorkloadPlan at(Optional<Level> promised) {
     return new WorkloadPlan(name, summary, parts, load, promised);
+  }
+
+  /// Returns a plan with the same load that also checks the models of `other`.
+  public WorkloadPlan checking(WorkloadPlan other) {
+    List<Workload> all = new ArrayList<>(parts);
+    other.parts.stream().filter(part -> !models().contains(part.model())).forEach(all::add);
+    return new WorkloadPlan(name, summary, all, load, level);
   }
 
   /// Returns the checks as the record of a run names them.

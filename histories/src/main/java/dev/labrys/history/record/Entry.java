@@ -237,6 +237,17 @@ public sealed interface Entry {
   record ResourcesUsed(String node, long process, SortedMap<Resource, Long> amounts)
       implements Entry {}
 
+  /// The bytes that have reached each node since the cluster started.
+  record TrafficCounted(SortedMap<String, Long> receivedBytes) implements Entry {}
+
+  /// The rate of the load is limited, so that its requests carry about this many bytes per second.
+  record LoadLimited(long bytesPerSecond) implements Entry {}
+
+  /// The writes before the load have ended.
+  ///
+  /// @param lastError that of the last write that failed, if not all were written
+  record Preloaded(int written, int planned, String lastError) implements Entry {}
+
   /// All host stalls until `untilNanos` have been recorded.
   ///
   /// @param longestNanos the longest stall so far, including those too short to be recorded

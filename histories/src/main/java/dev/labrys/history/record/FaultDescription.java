@@ -14,6 +14,7 @@ import java.util.TreeSet;
 /// @param delayNanos the longest delay that it adds to a message or a sync, by which its effect can
 ///   outlast its healing
 /// @param driftMillionths by how much it speeds up or slows down timers
+/// @param bytesPerSecond the speed to which it limits each of its links; 0 if it does not
 public record FaultDescription(
     String text,
     String kind,
@@ -21,8 +22,9 @@ public record FaultDescription(
     List<String> links,
     Set<FaultEffect> effects,
     long delayNanos,
-    long driftMillionths) {
-  /// Describes a fault that leaves the speed of timers alone.
+    long driftMillionths,
+    long bytesPerSecond) {
+  /// Describes a fault that leaves the speed of timers and links alone.
   public FaultDescription(
       String text,
       String kind,
@@ -30,7 +32,7 @@ public record FaultDescription(
       List<String> links,
       Set<FaultEffect> effects,
       long delayNanos) {
-    this(text, kind, nodes, links, effects, delayNanos, 0);
+    this(text, kind, nodes, links, effects, delayNanos, 0, 0);
   }
 
   public FaultDescription {

@@ -122,6 +122,16 @@ public final class RunEvents {
         .toList();
   }
 
+  /// Returns the last entry of one type at or before `nanos`.
+  public synchronized <E extends Entry> Optional<Timed<E>> latest(Class<E> type, long nanos) {
+    List<Timed<?>> all = entriesByType.getOrDefault(type, List.of());
+    int count = all.size() - Timed.since(all, timed -> timed.nanos() - 1, nanos).size();
+    return count == 0
+        ? Optional.empty()
+        : Optional.of(all.get(count - 1))
+            .map(timed -> new Timed<>(timed.nanos(), type.cast(timed.entry())));
+  }
+
   /// Returns the entries of one type without their times, in order.
   public <E extends Entry> List<E> entries(Class<E> type) {
     return all(type).stream().map(Timed::entry).toList();

@@ -262,7 +262,8 @@ public final class Fault {
         links.stream().map(DirectedLink::toString).sorted().toList(),
         effects,
         longestDelayNanos(),
-        find(FaultOption.TIMER_RATE).map(rate -> Math.abs(rate.millionths())).orElse(0L));
+        find(FaultOption.TIMER_RATE).map(rate -> Math.abs(rate.millionths())).orElse(0L),
+        find(FaultOption.SPEED).map(Bandwidth::bytesPerSecond).orElse(0L));
   }
 
   /// Returns the name by which a run accounts for this fault, if it was requested as `name`. A

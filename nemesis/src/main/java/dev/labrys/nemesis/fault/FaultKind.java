@@ -135,6 +135,22 @@ public enum FaultKind {
           .effects(FaultEffect.DELAYS_MESSAGES)
           .state((fault, state) -> state.link(fault, delayed(fault)))
           .phrases(FaultPhrases::latency)),
+  BANDWIDTH(
+      define("Limits the speed of each link that carries the target's peer traffic")
+          .targets(ONE, LEADER, ALL)
+          .option(FaultOption.SPEED, Bandwidth.ofMegabits(20), Bandwidth.ofMegabits(1))
+          .directionOrLinks()
+          .option(FaultOption.DIRECTION, Fault.Direction.BOTH)
+          .needs(Capability.LIMIT_BANDWIDTH)
+          .state((fault, state) ->
+              state.link(
+                  fault,
+                  new LinkState.Throttled(
+                      fault.get(FaultOption.SPEED).bytesPerSecond(), Optional.empty())))
+          .phrases(fault ->
+              new Phrases(
+                  "%s are limited to %s/s".formatted(FaultPhrases.messages(fault), fault.get(FaultOption.SPEED)),
+                  FaultPhrases.messages(fault) + " have their full speed again"))),
   UNRELIABLE(
       define("Drops, duplicates, reorders and delays individual messages that the target sends")
           .targets(ALL, LEADER, ONE)

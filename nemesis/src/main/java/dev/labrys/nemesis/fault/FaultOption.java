@@ -36,6 +36,8 @@ public final class FaultOption<T> {
   public static final FaultOption<TimeRange> DELAY_RANGE =
       of("delay", TimeRange.class, TimeRange::parse);
 
+  public static final FaultOption<Bandwidth> SPEED = of("rate", Bandwidth.class, Bandwidth::parse);
+
   public static final FaultOption<Percentage> DROP = probability("drop");
   public static final FaultOption<Percentage> DUPLICATE = probability("duplicate");
   public static final FaultOption<Percentage> REORDER = probability("reorder");

@@ -40,7 +40,7 @@ public final class ExistingProxies implements Links {
   private final Map<URI, State> applied = new ConcurrentHashMap<>();
 
   /// The state of a proxy.
-  private record State(boolean isCut, Map<ToxicDirection, LinkState.Delayed> delays) {
+  private record State(boolean isCut, Map<ToxicDirection, ToxicProxy.Attributes> toxics) {
     static final State HEALTHY = new State(false, Map.of());
   }
 
@@ -125,20 +125,19 @@ public final class ExistingProxies implements Links {
     }
   }
 
-  private static State stateOf(DirectedLink link, Map<DirectedLink, LinkState> states) {
-    Map<ToxicDirection, LinkState.Delayed> delays = new EnumMap<>(ToxicDirection.class);
+  private static State stateOf(DirectedLink link, Map<DirectedLink, LinkState> states)
+      throws IOException {
+    Map<ToxicDirection, ToxicProxy.Attributes> toxics = new EnumMap<>(ToxicDirection.class);
     boolean isCut = false;
     for (ToxicDirection direction : ToxicDirection.values()) {
       switch (states.get(
           direction == ToxicDirection.UPSTREAM ? link : new DirectedLink(link.to(), link.from()))) {
         case null -> {}
         case LinkState.Blocked _ -> isCut = true;
-        case LinkState.Delayed delay -> delays.put(direction, delay);
-        case LinkState.Lossy _, LinkState.Unreliable _ ->
-            throw new UnsupportedOperationException(NO_PACKETS);
+        case LinkState other -> toxics.put(direction, ToxicProxy.Attributes.of(Optional.of(other)));
       }
     }
-    return new State(isCut, delays);
+    return new State(isCut, toxics);
   }
 
   /// A cut begins before the toxics change, and ends after that.
@@ -154,14 +153,14 @@ public final class ExistingProxies implements Links {
           toxic.remove();
         }
       }
-      for (Map.Entry<ToxicDirection, LinkState.Delayed> delay : state.delays().entrySet()) {
+      for (Map.Entry<ToxicDirection, ToxicProxy.Attributes> each : state.toxics().entrySet()) {
+        String name = TOXIC_PREFIX + each.getKey();
+        ToxicProxy.Attributes target = each.getValue();
+        proxy.toxics().bandwidth(name + "-bandwidth", each.getKey(), target.kilobytesPerSecond());
         proxy
             .toxics()
-            .latency(
-                TOXIC_PREFIX + delay.getKey(),
-                delay.getKey(),
-                ToxicProxy.millis(delay.getValue().delayNanos()))
-            .setJitter(ToxicProxy.millis(delay.getValue().jitterNanos()));
+            .latency(name, each.getKey(), target.latencyMillis())
+            .setJitter(target.jitterMillis());
       }
       if (!state.isCut()) {
         proxy.enable();

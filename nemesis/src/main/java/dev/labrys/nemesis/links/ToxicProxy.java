@@ -1,4 +1,5 @@
 package dev.labrys.nemesis.links;
+import eu.rekawek.toxiproxy.model.toxic.Bandwidth;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.LinkState;
@@ -17,7 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// A proxy on Shopify's Toxiproxy. Its toxics are created before the first connection and never
-/// removed. Each direction has one `latency` toxic, and a cut is a latency that outlasts any run.
+/// removed. Each direction has a `bandwidth` toxic, which limits each connection by itself, and then a
+/// `latency` toxic. A cut is a latency that outlasts any run.
 ///
 /// No other toxic holds data back in every version: `timeout` drops bytes from the middle of a
 /// connection, which a real network never does, and so does the removal of a toxic whose receiver
@@ -32,22 +34,32 @@ final class ToxicProxy {
   private final Address listen;
   private final Address upstream;
 
-  /// The toxic of each direction; empty while their state is unknown because a call failed.
-  private final Map<ToxicDirection, Latency> delays = new EnumMap<>(ToxicDirection.class);
+  /// The toxics of each direction; empty while their state is unknown because a call failed.
+  private final Map<ToxicDirection, Toxics> installed = new EnumMap<>(ToxicDirection.class);
 
   /// False from the time the proxy is recreated until it has been enabled.
   private boolean isEnabled = true;
 
-  /// The attributes of the toxic of one direction.
-  private record Attributes(long latencyMillis, long jitterMillis) {
+  private record Toxics(Bandwidth bandwidth, Latency latency) {}
+
+  /// The attributes of the toxics of one direction.
+  ///
+  /// @param kilobytesPerSecond 0 for no limit
+  record Attributes(long latencyMillis, long jitterMillis, long kilobytesPerSecond) {
+    static final Attributes HEALTHY = new Attributes(0, 0, 0);
+
     static Attributes of(Optional<LinkState> state) throws IOException {
       if (state.isEmpty()) {
-        return new Attributes(0, 0);
+        return HEALTHY;
       }
       return switch (state.get()) {
-        case LinkState.Blocked _ -> new Attributes(CUT_LATENCY.toMillis(), 0);
+        case LinkState.Blocked _ -> new Attributes(CUT_LATENCY.toMillis(), 0, 0);
         case LinkState.Delayed(long delay, long jitter) ->
-            new Attributes(millis(delay), millis(jitter));
+            new Attributes(millis(delay), millis(jitter), 0);
+        case LinkState.Throttled(long limit, Optional<LinkState> rest) -> {
+          Attributes delay = of(rest);
+          yield new Attributes(delay.latencyMillis, delay.jitterMillis, Math.ceilDiv(limit, 1_000));
+        }
         case LinkState.Unreliable _ ->
             throw new IOException("this Toxiproxy server does not support message faults");
         case LinkState.Lossy _ -> throw new UnsupportedOperationException(Links.NO_PACKETS);
@@ -77,7 +89,7 @@ final class ToxicProxy {
   }
 
   /// Rounds up to milliseconds, the resolution of the API.
-  static long millis(long nanos) {
+  private static long millis(long nanos) {
     return Math.ceilDiv(nanos, 1_000_000);
   }
 
@@ -102,26 +114,30 @@ final class ToxicProxy {
   }
 
   private boolean tryUpdate(Map<ToxicDirection, Optional<LinkState>> desired) throws IOException {
-    Map<ToxicDirection, Latency> current = Map.copyOf(delays);
-    delays.clear();
+    Map<ToxicDirection, Toxics> current = Map.copyOf(installed);
+    installed.clear();
     try {
       for (ToxicDirection stream : ToxicDirection.values()) {
-        Latency delay = current.get(stream);
-        if (delay == null) {
+        Toxics toxics = current.get(stream);
+        if (toxics == null) {
           return false;
         }
-        update(delay, Attributes.of(desired.getOrDefault(stream, Optional.empty())));
+        update(toxics, Attributes.of(desired.getOrDefault(stream, Optional.empty())));
       }
     } catch (SocketTimeoutException | ToxiproxyServer.RejectedException _) {
       // The update is stuck, or another client deleted the toxic or the proxy.
       return false;
     }
-    delays.putAll(current);
+    installed.putAll(current);
     return true;
   }
 
   /// Each update releases the data that the toxic is holding, so a cut must be the last one.
-  private void update(Latency toxic, Attributes target) throws IOException {
+  private void update(Toxics toxics, Attributes target) throws IOException {
+    if (toxics.bandwidth().getRate() != target.kilobytesPerSecond()) {
+      server.call(UPDATE_TIMEOUT, () -> toxics.bandwidth().setRate(target.kilobytesPerSecond()));
+    }
+    Latency toxic = toxics.latency();
     if (toxic.getJitter() != target.jitterMillis()) {
       server.call(UPDATE_TIMEOUT, () -> toxic.setJitter(target.jitterMillis()));
     }
@@ -149,15 +165,14 @@ final class ToxicProxy {
     ToxicList toxics = server.proxy(name).toxics();
     for (ToxicDirection stream : ToxicDirection.values()) {
       Attributes target = Attributes.of(desired.getOrDefault(stream, Optional.empty()));
-
-      Latency delay =
+      String suffix = stream.name().toLowerCase(Locale.ROOT);
+      Toxics added =
           server.call(() ->
-              toxics.latency(
-                  "delay-" + stream.name().toLowerCase(Locale.ROOT),
-                  stream,
-                  target.latencyMillis()));
-      update(delay, target);
-      delays.put(stream, delay);
+              new Toxics(
+                  toxics.bandwidth("bandwidth-" + suffix, stream, target.kilobytesPerSecond()),
+                  toxics.latency("delay-" + suffix, stream, target.latencyMillis())));
+      update(added, target);
+      installed.put(stream, added);
     }
   }
 }

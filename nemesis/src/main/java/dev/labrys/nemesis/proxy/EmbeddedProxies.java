@@ -1,4 +1,6 @@
 package dev.labrys.nemesis.proxy;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.OptionalLong;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.DirectedLink;
@@ -44,6 +46,7 @@ public final class EmbeddedProxies implements Links {
   private final Seed seed;
   private final Predicate<InetAddress> isAccepted;
   private final Map<Route, Proxy> proxies = new LinkedHashMap<>();
+  private final Map<DirectedLink, LinkMeter> meters = new ConcurrentHashMap<>();
   private volatile Consumer<DirectedLink> interceptor = _ -> {};
 
   private record Route(DirectedLink link, Address upstream) {}
@@ -106,6 +109,7 @@ public final class EmbeddedProxies implements Links {
             new InetSocketAddress(route.upstream().host(), route.upstream().port()),
             framing,
             random,
+            each -> meters.computeIfAbsent(each, _ -> new LinkMeter()),
             sent -> interceptor.accept(sent));
     for (int attempt = 1; true; attempt++) {
       try {
@@ -134,11 +138,21 @@ public final class EmbeddedProxies implements Links {
   }
 
   @Override
-  public synchronized Optional<Set<DirectedLink>> used() {
+  public Optional<Set<DirectedLink>> used() {
     return Optional.of(
-        proxies.values().stream()
-            .flatMap(proxy -> proxy.used().stream())
+        meters.entrySet().stream()
+            .filter(link -> link.getValue().bytes() > 0)
+            .map(Map.Entry::getKey)
             .collect(Collectors.toSet()));
+  }
+
+  @Override
+  public OptionalLong receivedBytes(NodeId node) {
+    return OptionalLong.of(
+        meters.entrySet().stream()
+            .filter(link -> link.getKey().to().equals(new Party.Member(node)))
+            .mapToLong(link -> link.getValue().bytes())
+            .sum());
   }
 
   /// Closes all proxies and their connections.

@@ -21,14 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// A listening socket, and the connections that it forwards to one port of a node. Its state is
-/// confined to its event loop, except for [#used].
+/// confined to its event loop.
 final class Proxy {
   /// Concurrent connections beyond this number are closed at once.
   private static final int MAX_CONNECTIONS = 16_384;
@@ -41,7 +41,7 @@ final class Proxy {
   private final RandomGenerator random;
   private final Consumer<DirectedLink> onData;
   private final Set<Connection> connections = new LinkedHashSet<>();
-  private final Set<DirectedLink> used = ConcurrentHashMap.newKeySet();
+  private final Function<DirectedLink, LinkMeter> meters;
   private Map<DirectedLink, LinkState> states = Map.of();
   private int port;
 
@@ -53,7 +53,9 @@ final class Proxy {
       InetSocketAddress upstream,
       Optional<Framing> framing,
       RandomGenerator random,
+      Function<DirectedLink, LinkMeter> meters,
       Consumer<DirectedLink> onData) {
+    this.meters = meters;
     this.loop = loop;
     this.inbound = inbound;
     this.outbound = new DirectedLink(inbound.to(), inbound.from());
@@ -104,11 +106,6 @@ final class Proxy {
     });
   }
 
-  /// Returns the links that have carried data.
-  Set<DirectedLink> used() {
-    return used;
-  }
-
   /// A client's connection. The one to the node is opened only when the inbound link is not cut, so
   /// that a node does not learn of a client through a cut.
   private final class Connection {
@@ -126,10 +123,8 @@ final class Proxy {
           loop,
           framing.map(FrameScanner::new),
           random,
-          () -> {
-            used.add(link);
-            onData.accept(link);
-          });
+          meters.apply(link),
+          () -> onData.accept(link));
     }
 
     void start() {

@@ -1,4 +1,5 @@
 package dev.labrys.nemesis.proxy;
+import java.util.OptionalLong;
 
 import dev.labrys.cluster.LinkState;
 import io.netty.buffer.ByteBuf;
@@ -35,19 +36,25 @@ final class Relay {
   private final EventLoop loop;
   private final @Nullable FrameScanner scanner;
   private final Runnable onData;
+  private final LinkMeter meter;
   private final InFlightQueue transit;
   private Optional<LinkState> state = Optional.empty();
+  private OptionalLong bytesPerSecond = OptionalLong.empty();
   private @Nullable Channel from;
   private @Nullable Channel to;
 
   /// The bytes so far of a frame that began while the link was unreliable.
   private @Nullable ByteArrayOutputStream frame;
 
-  private long lastReadNanos;
+  /// When the latest bytes entered the link. On a throttled one, that may be in the future, and
+  /// nothing more is read until then.
+  private long lastReadNanos = System.nanoTime();
+
   private @Nullable Future<?> timer;
   private boolean hasEnded;
 
-  Relay(EventLoop loop, Optional<FrameScanner> scanner, RandomGenerator random, Runnable onData) {
+  Relay(EventLoop loop, Optional<FrameScanner> scanner, RandomGenerator random, LinkMeter meter, Runnable onData) {
+    this.meter = meter;
     this.loop = loop;
     this.scanner = scanner.orElse(null);
     this.transit = new InFlightQueue(random);
@@ -93,7 +100,9 @@ final class Relay {
     pump();
   }
 
-  void set(Optional<LinkState> newState) {
+  void set(Optional<LinkState> link) {
+    bytesPerSecond = link.map(LinkState::bytesPerSecond).orElse(OptionalLong.empty());
+    Optional<LinkState> newState = link.flatMap(LinkState::unthrottled);
     if (!newState.equals(state)) {
       state = newState;
       releaseFrame();
@@ -104,8 +113,8 @@ final class Relay {
 
   private void read(ByteBuf data) {
     onData.run();
-    lastReadNanos = System.nanoTime();
-    if (state.isEmpty() && transit.isEmpty() && to != null) {
+    lastReadNanos = meter.send(data.readableBytes(), bytesPerSecond);
+    if (state.isEmpty() && bytesPerSecond.isEmpty() && transit.isEmpty() && to != null) {
       // A healthy link forwards the buffer itself.
       for (int index = data.readerIndex(); scanner != null && index < data.writerIndex(); ) {
         index = scanner.advance(data, index);
@@ -186,11 +195,14 @@ final class Relay {
           to.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
       return;
     }
-    from.config().setAutoRead(!isCut && to.isWritable() && transit.bytes() < MAX_BYTES_IN_TRANSIT);
-    long wait =
-        frame == null
-            ? transit.nanosUntilDue(now)
-            : Math.min(transit.nanosUntilDue(now), INCOMPLETE_TIMEOUT_NANOS);
+    boolean isBusy = lastReadNanos - now > 0;
+    from.config()
+        .setAutoRead(!isCut && !isBusy && to.isWritable() && transit.bytes() < MAX_BYTES_IN_TRANSIT);
+    long wait = isBusy ? lastReadNanos - now : Long.MAX_VALUE;
+    if (frame != null) {
+      wait = Math.min(wait, INCOMPLETE_TIMEOUT_NANOS);
+    }
+    wait = Math.min(wait, transit.nanosUntilDue(now));
     if (!isCut && wait > 0 && wait != Long.MAX_VALUE) {
       timer = loop.schedule(this::pump, wait, TimeUnit.NANOSECONDS);
     }

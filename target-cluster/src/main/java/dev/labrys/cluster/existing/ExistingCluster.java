@@ -1,4 +1,5 @@
 package dev.labrys.cluster.existing;
+import java.util.OptionalLong;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
@@ -224,6 +225,12 @@ public final class ExistingCluster extends MachineCluster<ExistingNode> implemen
         && (status(node, timeout).isPresent()
             || node(node).reacts()
             || (!nodesWithStatus.contains(node) && node(node).responds()));
+  }
+
+  /// Its nodes have other traffic, and data from before the run, so no count would be a measure.
+  @Override
+  public OptionalLong receivedBytes(NodeId node) {
+    return OptionalLong.empty();
   }
 
   @Override

@@ -24,7 +24,7 @@ final class KeyValueMapping {
   /// The prefix that distinguishes a string from a number.
   private static final String TEXT_PREFIX = "=";
 
-  /// No client writes a longer value to a register.
+  /// No client writes a longer value to a register, unless it is padded.
   private static final int MAX_VALUE_LENGTH = 4_096;
 
   private KeyValueMapping() {}
@@ -112,6 +112,8 @@ final class KeyValueMapping {
   private static String text(Datum value) {
     return switch (value) {
       case Datum.Int(long number) -> Long.toString(number);
+      // Padding consists of safe characters, and must keep its size.
+      case Datum.Text padded when PaddingClient.isPadded(padded.text()) && !UNSAFE.matcher(padded.text()).find() -> padded.text();
       case Datum.Text(Bytes utf8) ->
           TEXT_PREFIX + Base64.getEncoder().encodeToString(utf8.toArray());
       case Datum.Nothing _ ->
@@ -122,7 +124,7 @@ final class KeyValueMapping {
   /// Decodes `text`. Malformed text is returned as is, so that the checker reports it as a value
   /// that was never written.
   private static Datum datum(String text) {
-    if (text.length() > MAX_VALUE_LENGTH) {
+    if (text.length() > MAX_VALUE_LENGTH && !PaddingClient.isPadded(text)) {
       return Datum.of(
           "%.40s... (%d characters, hash %08x)".formatted(text, text.length(), text.hashCode()));
     }

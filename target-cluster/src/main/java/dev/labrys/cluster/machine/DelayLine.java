@@ -1,7 +1,7 @@
 package dev.labrys.cluster.machine;
+import java.util.concurrent.TimeUnit;
 
 import dev.labrys.cluster.Bridge;
-import dev.labrys.cluster.LinkState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
@@ -14,19 +14,22 @@ import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Delays packets on a bridge: it sends copies of them later, while a [PacketFilter] drops the
+/// Delays and throttles packets on a bridge: it sends copies of them later, while a [PacketFilter] drops the
 /// originals. Unlike netem, which many kernels lack, this survives the restart of a container.
 final class DelayLine implements AutoCloseable {
   /// The maximum total size of the delayed packets. Further packets are dropped, as by a router
   /// whose buffer is full.
   private static final int MAX_HELD_BYTES = 64 << 20;
 
+  /// A throttled link drops the packets that would wait for longer, which slows their sender down.
+  private static final long MAX_QUEUED_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
   private static final int MAX_WAIT_MILLIS = 50;
 
   private final Thread thread;
   private final RandomGenerator random;
   private final CompletableFuture<Boolean> opened = new CompletableFuture<>();
-  private volatile Map<AddressPair, LinkState.Delayed> delays = Map.of();
+  private volatile Map<AddressPair, Shaping> delays = Map.of();
   private volatile boolean isClosed;
   private volatile @Nullable Throwable failure;
 
@@ -34,6 +37,7 @@ final class DelayLine implements AutoCloseable {
   private final PriorityQueue<Held> held =
       new PriorityQueue<>(Comparator.comparingLong(Held::dueNanos));
   private final Map<AddressPair, Long> lastDueNanos = new HashMap<>();
+  private final Map<AddressPair, Long> busyUntilNanos = new HashMap<>();
   private int heldBytes;
 
   private record Held(long dueNanos, ByteBuffer frame) {}
@@ -56,7 +60,7 @@ final class DelayLine implements AutoCloseable {
   }
 
   /// Sets the delay of the packets that arrive from now on.
-  void set(Map<AddressPair, LinkState.Delayed> newDelays) throws IOException {
+  void set(Map<AddressPair, Shaping> newDelays) throws IOException {
     if (!thread.isAlive()) {
       throw new IOException("the thread that delays packets has failed: " + failure, failure);
     }
@@ -94,10 +98,16 @@ final class DelayLine implements AutoCloseable {
 
   private void hold(byte[] frame) throws IOException {
     AddressPair pair = BridgeTap.addresses(frame);
-    LinkState.Delayed delay = delays.get(pair);
-    if (delay != null && heldBytes < MAX_HELD_BYTES) {
-      long drawn =
+    Shaping delay = delays.get(pair);
+    long queuedNanos = Math.max(0, busyUntilNanos.getOrDefault(pair, 0L) - nowNanos());
+    if (delay != null && heldBytes < MAX_HELD_BYTES && queuedNanos < MAX_QUEUED_NANOS) {
+      long sentNanos =
           nowNanos()
+              + queuedNanos
+              + TimeUnit.SECONDS.toNanos(frame.length) / delay.bytesPerSecond();
+      busyUntilNanos.put(pair, sentNanos);
+      long drawn =
+          sentNanos
               + delay.delayNanos()
               + random.nextLong(-delay.jitterNanos(), delay.jitterNanos() + 1);
       // Jitter must not reorder packets, which TCP would mistake for loss.

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 /// cable, and works for any program.
 ///
 /// Each node needs its own IP address. Nodes on a local bridge share one [PacketFilter], and a
-/// [DelayLine] adds latency. Otherwise, the host of each node filters what it receives, and delays
+/// [DelayLine] delays and throttles them. Otherwise, the host of each node filters what it receives, and delays
 /// what it sends with netem.
 ///
 /// A connection whose packets are dropped survives, and its data arrives after the cut, when TCP
@@ -154,7 +154,7 @@ public final class KernelLinks implements Links {
     return Capabilities.none()
         .probed(Set.of(Capability.CUT_LINKS, Capability.DROP_PACKETS), drops)
         .probed(Capability.CUT_CLIENTS, clientCuts)
-        .probed(Capability.DELAY_LINKS, delays)
+        .probed(Set.of(Capability.DELAY_LINKS, Capability.LIMIT_BANDWIDTH), delays)
         .without(Capability.CUT_ONE_WAY, drops.orElse(ONE_WAY_REASON))
         .without(
             Capability.DROP_MESSAGES, drops.orElse("TCP retransmits dropped packets: use proxies"));
@@ -204,7 +204,7 @@ public final class KernelLinks implements Links {
   public synchronized void set(Map<DirectedLink, LinkState> desired) throws IOException {
     desired.forEach((link, state) -> {
       capabilities.require(
-          state instanceof LinkState.Unreliable ? Capability.DROP_MESSAGES : Capability.CUT_LINKS);
+          state.unthrottled().orElse(state) instanceof LinkState.Unreliable ? Capability.DROP_MESSAGES : Capability.CUT_LINKS);
       if (state == LinkState.Blocked.HELD
           && !state.equals(desired.get(new DirectedLink(link.to(), link.from())))) {
         throw new UnsupportedOperationException(ONE_WAY_REASON);
@@ -227,11 +227,11 @@ public final class KernelLinks implements Links {
 
   private void apply(LocalBridge local) throws IOException {
     List<PacketFilter.Rule> rules = new ArrayList<>();
-    Map<AddressPair, LinkState.Delayed> delays = new LinkedHashMap<>();
+    Map<AddressPair, Shaping> delays = new LinkedHashMap<>();
     for (Map.Entry<DirectedLink, LinkState> entry : states.entrySet()) {
       DirectedLink link = entry.getKey();
       AddressPair pair = new AddressPair(address(local, link.from()), address(local, link.to()));
-      delay(entry.getValue()).ifPresent(delay -> delays.put(pair, delay));
+      Shaping.of(entry.getValue()).ifPresent(delay -> delays.put(pair, delay));
       rules.add(
           new PacketFilter.Rule(
               link,
@@ -259,7 +259,7 @@ public final class KernelLinks implements Links {
 
   private void apply(Endpoint node, List<Endpoint> all) throws IOException {
     List<PacketFilter.Rule> rules = new ArrayList<>();
-    SequencedMap<String, Optional<LinkState.Delayed>> delays = new LinkedHashMap<>();
+    SequencedMap<String, Optional<Shaping>> delays = new LinkedHashMap<>();
     for (Endpoint peer : all) {
       if (!peer.equals(node)) {
         DirectedLink inbound = DirectedLink.between(peer.node(), node.node());
@@ -270,7 +270,7 @@ public final class KernelLinks implements Links {
                         inbound, PacketFilter.match("saddr", peer.address()), lost(state), false)));
         delays.put(
             peer.address(),
-            state(DirectedLink.between(node.node(), peer.node())).flatMap(KernelLinks::delay));
+            state(DirectedLink.between(node.node(), peer.node())).flatMap(Shaping::of));
       }
     }
     DirectedLink requests = DirectedLink.toNode(node.node());
@@ -297,16 +297,8 @@ public final class KernelLinks implements Links {
     return switch (state) {
       case LinkState.Blocked _ -> PacketFilter.ALL;
       case LinkState.Lossy lossy -> lossy.lost();
+      case LinkState.Throttled throttled -> throttled.rest().map(KernelLinks::lost).orElse(0);
       case LinkState.Delayed _, LinkState.Unreliable _ -> 0;
-    };
-  }
-
-  private static Optional<LinkState.Delayed> delay(LinkState state) {
-    return switch (state) {
-      case LinkState.Delayed delay -> Optional.of(delay);
-      case LinkState.Lossy(int _, long delay, long jitter) when delay > 0 ->
-          Optional.of(new LinkState.Delayed(delay, jitter));
-      case LinkState.Lossy _, LinkState.Blocked _, LinkState.Unreliable _ -> Optional.empty();
     };
   }
 

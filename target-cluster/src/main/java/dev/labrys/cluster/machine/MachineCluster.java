@@ -83,6 +83,8 @@ public abstract class MachineCluster<N extends MachineNode>
   /// The release with which each node was last started.
   private final Map<NodeId, Release> started = new ConcurrentHashMap<>();
 
+  private final Map<NodeId, InterfaceCounter> counters = new ConcurrentHashMap<>();
+
   private volatile BiConsumer<NodeId, Release> onReleaseChange = (_, _) -> {};
 
   private volatile BiConsumer<NodeId, Duration> onStartTimeout = (_, _) -> {};
@@ -428,6 +430,14 @@ public abstract class MachineCluster<N extends MachineNode>
         ? Optional.empty()
         : Optional.of(
             ProcessCommands.measure(node, home(node), pid.getAsLong(), node(node).hostData()));
+  }
+
+  @Override
+  public OptionalLong receivedBytes(NodeId node) throws IOException {
+    OptionalLong proxied = options.links().receivedBytes(node);
+    return proxied.isPresent() || !home(node).isLocal()
+        ? proxied
+        : counters.computeIfAbsent(node, _ -> new InterfaceCounter()).read(node(node).hostPid());
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.labrys.cluster.machine;
 
 import dev.labrys.cluster.Bridge;
 import dev.labrys.cluster.DirectedLink;
-import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.host.ExternalCommand;
 import dev.labrys.cluster.host.Host;
 import dev.labrys.cluster.host.HostLease;
@@ -104,7 +103,7 @@ final class PacketFilter {
   /// @return the links that carried packets under the previous rules, in the form `n1>n2`
   /// @throws IOException if that fails, or another program has removed the previous rules
   synchronized Set<String> replace(
-      List<Rule> rules, SequencedMap<String, Optional<LinkState.Delayed>> delays)
+      List<Rule> rules, SequencedMap<String, Optional<Shaping>> delays)
       throws IOException {
     boolean hadRules = !applied.isEmpty();
     List<String> arguments =
@@ -148,14 +147,17 @@ final class PacketFilter {
   }
 
   private List<String> arguments(
-      List<Rule> rules, SequencedMap<String, Optional<LinkState.Delayed>> delays) {
+      List<Rule> rules, SequencedMap<String, Optional<Shaping>> delays) {
     List<String> arguments = new ArrayList<>(List.of(chains(rules)));
-    delays.forEach((peer, delay) ->
-        arguments.addAll(
-            List.of(
-                peer,
-                delay.map(LinkState.Delayed::delayNanos).orElse(0L) / 1_000 + "us",
-                delay.map(LinkState.Delayed::jitterNanos).orElse(0L) / 1_000 + "us")));
+    delays.forEach((peer, delay) -> {
+      Shaping shaping = delay.orElse(Shaping.NONE);
+      arguments.addAll(
+          List.of(
+              peer,
+              shaping.delayNanos() / 1_000 + "us",
+              shaping.jitterNanos() / 1_000 + "us",
+              shaping.bytesPerSecond() * 8 + "bit"));
+    });
     return arguments;
   }
 

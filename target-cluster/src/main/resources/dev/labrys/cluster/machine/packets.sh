@@ -23,16 +23,16 @@ can_delay() {
   tc qdisc add dev "labrys$$" root netem delay 1ms 2>/dev/null || fail 'this needs a kernel with netem'
 }
 
-# replace TABLE CHAINS [ADDRESS DELAY JITTER]...: replaces all rules in one transaction, and sets the
-# delay of the packets to each address.
+# replace TABLE CHAINS [ADDRESS DELAY JITTER RATE]...: replaces all rules in one transaction, and sets
+# the delay and the rate of the packets to each address.
 replace() {
   printf '%s\n' "table $1" "delete table $1" "table $1 { $2 }" | nft -f -
   shift 2
   [ $# -gt 0 ] || remove_delays
   band=1
   while [ $# -gt 0 ]; do
-    delay $((band += 1)) "$1" "$2" "$3"
-    shift 3
+    delay $((band += 1)) "$1" "$2" "$3" "$4"
+    shift 4
   done
 }
 
@@ -51,7 +51,7 @@ remove() {
   remove_delays
 }
 
-# delay BAND ADDRESS DELAY JITTER
+# delay BAND ADDRESS DELAY JITTER RATE
 delay() {
   device=$(ip -o route get "$2" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
   case $(tc qdisc show dev "$device" root | cut -d ' ' -f 2,3) in
@@ -67,8 +67,8 @@ delay() {
     case $2 in *:*) protocol=ipv6 match=ip6 ;; *) protocol=ip match=ip ;; esac
     tc filter add dev "$device" parent "$handle" protocol "$protocol" u32 match "$match" dst "$2" flowid "$class"
   fi
-  # With a rate, netem keeps the order of packets despite jitter. Its default queue would drop some.
-  tc qdisc "$verb" dev "$device" parent "$class" netem delay "$3" "$4" rate 100gbit limit 1000000
+  # The default queue of netem would drop some of the delayed packets.
+  tc qdisc "$verb" dev "$device" parent "$class" netem delay "$3" "$4" rate "$5" limit 1000000
 }
 
 remove_delays() {

@@ -1,4 +1,5 @@
 package dev.labrys.harness.engine;
+import dev.labrys.harness.engine.spec.Experiment;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.HostStalls;
@@ -39,6 +40,8 @@ final class LivenessProbe {
   /// The maximum additional time for which a run waits while the host stalls.
   private static final long MAX_STALLED_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+  private static final Duration MIN_CATCH_UP_LIMIT = Duration.ofMinutes(10);
+
   /// The longest wait for a status, which may delay the end of the run.
   private static final long MAX_POLL_NANOS = TimeUnit.SECONDS.toNanos(4);
 
@@ -65,20 +68,22 @@ final class LivenessProbe {
   private Future<?> transfer = CompletableFuture.completedFuture(null);
   private long nextRoundNanos;
   private long lastDecidedNanos;
+  private long lastCatchUpNanos;
+  private long catchUpNanosLeft;
   private long plannedEndNanos = Long.MAX_VALUE;
   private volatile boolean isQuiet;
   private volatile boolean holdsPlan;
   private volatile Set<String> lagging = Set.of();
 
-  /// @param rate the request rate of the load, of which retries take at most half; 0 means
-  ///   unlimited
-  LivenessProbe(RunRecorder recorder, Timeline timeline, Nemesis nemesis, double rate) {
+  /// @param load its retries take at most half of this load's rate
+  LivenessProbe(RunRecorder recorder, Timeline timeline, Nemesis nemesis, Experiment.Load load) {
+    this.catchUpNanosLeft = catchUpLimit(load).toNanos();
     this.events = recorder.events();
     this.timeline = timeline;
     this.nemesis = nemesis;
     this.watch = new LivenessWatch(events);
     this.boundNanos = events.setup().recoveryNanos();
-    long retryNanos = rate == 0 ? 1 : Math.round(2e9 / rate);
+    long retryNanos = load.rate() == 0 ? 1 : Math.round(2e9 / load.rate());
     this.roundNanos = Math.max(retryNanos, boundNanos / ROUNDS_PER_BOUND);
     this.retriesPerRound = roundNanos / retryNanos;
     recorder.listen(entry -> {
@@ -87,6 +92,11 @@ final class LivenessProbe {
         isQuiet = phase == Entry.Phase.QUIET;
       }
     });
+  }
+
+  /// Returns for how long, in all, a run waits for replicas that are catching up.
+  static Duration catchUpLimit(Experiment.Load load) {
+    return MIN_CATCH_UP_LIMIT.plus(load.time());
   }
 
   void attachTo(ClientPool pool) {
@@ -109,6 +119,10 @@ final class LivenessProbe {
     }
     nextRoundNanos = nowNanos + roundNanos;
     watch.update(nowNanos);
+    if (catchUpNanosLeft > 0 && watch.isCatchingUp()) {
+      catchUpNanosLeft -= roundNanos;
+      lastCatchUpNanos = nowNanos;
+    }
     long overdueNanos = nowNanos - LivenessCheck.patienceNanos(boundNanos);
     if (watch.windowNanos() < boundNanos || !watch.isUndecided(overdueNanos)) {
       lastDecidedNanos = nowNanos;
@@ -192,7 +206,8 @@ final class LivenessProbe {
         && mayWait(plannedEndNanos);
   }
 
-  private boolean mayWait(long sinceNanos) {
+  private boolean mayWait(long startNanos) {
+    long sinceNanos = Math.max(startNanos, lastCatchUpNanos);
     long limitNanos = MAX_BOUNDS * boundNanos;
     long nanos = timeline.nowNanos() - sinceNanos;
     return nanos < limitNanos

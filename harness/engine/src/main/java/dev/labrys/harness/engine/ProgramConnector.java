@@ -1,4 +1,7 @@
 package dev.labrys.harness.engine;
+import dev.labrys.cluster.keyvalue.PaddingClient;
+import dev.labrys.workload.Preload;
+import dev.labrys.cluster.Action;
 
 import dev.labrys.checker.run.liveness.LivenessCheck;
 import dev.labrys.cluster.Address;
@@ -25,8 +28,9 @@ import java.util.Optional;
 ///
 /// @param timeout the timeout of a request
 /// @param maxTimeout the limit up to which that grows if replies are slow
+/// @param valueSize the bytes to which the values of the load are padded; 0 if they are not
 public record ProgramConnector(
-    Program program, Cluster cluster, Duration timeout, Duration maxTimeout, Timeline timeline)
+    Program program, Cluster cluster, Duration timeout, Duration maxTimeout, int valueSize, Timeline timeline)
     implements Connector {
   ProgramConnector(Program program, Cluster cluster, Experiment experiment, Timeline timeline) {
     this(
@@ -34,6 +38,7 @@ public record ProgramConnector(
         cluster,
         experiment.load().timeout(),
         Duration.ofNanos(LivenessCheck.patienceNanos(experiment.nemesis().recovery().toNanos())),
+        experiment.load().valueSize(),
         timeline);
   }
 
@@ -54,7 +59,7 @@ public record ProgramConnector(
   @Override
   public Connector allowing(Duration minimum) {
     return minimum.compareTo(timeout) > 0
-        ? new ProgramConnector(program, cluster, minimum, maxTimeout, timeline)
+        ? new ProgramConnector(program, cluster, minimum, maxTimeout, valueSize, timeline)
         : this;
   }
 
@@ -81,7 +86,9 @@ public record ProgramConnector(
   }
 
   private ClientPool pool(
-      List<Client> clients, OperationRecorder recorder, ClientPool.Listener listener) {
+      List<Client> plain, OperationRecorder recorder, ClientPool.Listener listener) {
+    List<PaddingClient> clients =
+        plain.stream().map(client -> new PaddingClient(client, this::valueSize)).toList();
     // The pool staggers the timeouts, but each client must be able to wait for the whole one.
     AdaptiveTimeout growth =
         new AdaptiveTimeout(Collections.max(List.of(timeout, maxTimeout)), timeline);
@@ -100,6 +107,10 @@ public record ProgramConnector(
           clients);
     }
     return ClientPool.of(clients, timeout, growth, timeline, recorder, listener);
+  }
+
+  private int valueSize(Action action) {
+    return Preload.owns(action) ? Math.max(valueSize, Preload.MIN_VALUE_BYTES) : valueSize;
   }
 
   private Address address(NodeId node) {

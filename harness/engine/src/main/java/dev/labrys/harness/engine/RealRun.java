@@ -267,6 +267,9 @@ final class RealRun {
     if (experiment.cluster().tested().hasGateway() || experiment.cluster().hasJavaClient()) {
       recorder.record(new Entry.GatewaysUsed());
     }
+    if (experiment.load().rate() > 0) {
+      recorder.record(new Entry.LoadLimited(experiment.load().bytesPerSecond()));
+    }
     context.recordConfiguration(recorder, version.or(driver::version));
     version.ifPresent(
         text -> recorder.record(new Entry.Remark("tested %s %s".formatted(system, text))));

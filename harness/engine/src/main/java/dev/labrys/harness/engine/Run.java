@@ -1,4 +1,6 @@
 package dev.labrys.harness.engine;
+import dev.labrys.cluster.keyvalue.PaddingClient;
+import java.util.ArrayList;
 
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.cluster.Action;
@@ -51,7 +53,7 @@ import java.util.stream.IntStream;
 /// 1. It saves the experiment, so that the run can be replayed even if the runner is killed.
 /// 2. [RealRun] or [SimulatedRun] starts the cluster, opens the record, and calls [Phases#run] with
 ///    a real or a virtual clock. Afterward it removes the cluster, however the phases have ended.
-/// 3. Clients perform the workload while the nemesis plays its plan.
+/// 3. Clients write the preload, if any, and then perform the workload while the nemesis plays its plan.
 /// 4. The faults are healed, except the permanent ones. The clients continue through a quiet
 ///    period, in which the cluster must recover.
 /// 5. The remaining faults are healed, the clients stop, and the [Audit] reads all data back. A
@@ -282,6 +284,7 @@ public final class Run {
     private final Nemesis nemesis;
     private final LivenessProbe probe;
     private final ClusterMonitor monitor;
+    private final Preloading preloading;
     private final AtomicLong completions = new AtomicLong();
     private Consumer<LivenessProbe> onProbed = _ -> {};
     private volatile boolean isPlanFinished;
@@ -310,7 +313,8 @@ public final class Run {
               seed.stream("nemesis"),
               recorder::record,
               progress::onIncident);
-      this.probe = new LivenessProbe(recorder, timeline, nemesis, experiment.load().rate());
+      this.probe = new LivenessProbe(recorder, timeline, nemesis, experiment.load());
+      this.preloading = new Preloading(experiment, timeline);
       this.monitor = new ClusterMonitor(cluster, timeline, recorder, probe::pollTimeout);
       nemesis.holdWhile(probe::holdsPlan);
     }
@@ -348,13 +352,13 @@ public final class Run {
 
         clients = connect(connector);
         try (clients) {
-          recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
-          monitor.start();
           load(plan, clients);
         }
         afterLoad.run();
         progress.step("auditing the data");
-        Audit.Load load = new Audit.Load(clients, completions.get(), context::isStopped);
+        List<Action> reads = new ArrayList<>(clients.finalReads().toList());
+        reads.addAll(preloading.sample());
+        Audit.Load load = new Audit.Load(clients, reads, completions.get(), context::isStopped);
         new Audit(experiment, cluster, connector, recorder, timeline, clock, load).perform();
       }
       // The simulator carries all messages itself.
@@ -401,6 +405,13 @@ public final class Run {
 
     private void remarkOnWorkload() {
       String workload = context.workload().name();
+      if (experiment.load().valueSize() > 0
+          && Collections.disjoint(PaddingClient.MODELS, context.workload().models())
+          && context.workload().emulations(experiment.cluster().operations()).isEmpty()) {
+        recorder.record(
+            new Entry.Remark(
+                "no value was padded, because the workload '%s' has no registers".formatted(workload)));
+      }
       if (experiment
               .cluster()
               .userCode()
@@ -420,12 +431,21 @@ public final class Run {
     private void load(FaultPlan faults, ClientPool clients)
         throws IOException, InterruptedException {
       Plan plan = faults.plan();
+      boolean isPreloaded = experiment.load().preload() > 0;
+      if (!isPreloaded) {
+        recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
+      }
+      monitor.start();
       recordDemands(faults);
+      timeline.at(0, () -> nemesis.play(plan, seed, progress::completed, this::onPlanFinished));
+      if (isPreloaded) {
+        preload(clients);
+        recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
+      }
       probe.attachTo(clients);
       if (context.workload().level().isPresent()) {
         retireKeysOften(clients);
       }
-      timeline.at(0, () -> nemesis.play(plan, seed, progress::completed, this::onPlanFinished));
       CompletableFuture<Void> load =
           clients.run(experiment.paced(context.workload().load()), seed.stream("workload"));
       BooleanSupplier shouldStop = () -> context.isStopped() || load.isDone();
@@ -468,6 +488,26 @@ public final class Run {
         // The record must show that those nodes are back before the audit ends.
         clock.advance(cluster.constraints().pollInterval().toNanos());
       }
+    }
+
+    /// Writes the preload while the plan stands still at its start. A node that the first faults of
+    /// the plan take away therefore misses that data.
+    private void preload(ClientPool clients) throws InterruptedException {
+      CompletableFuture<Void> done = new CompletableFuture<>();
+      CompletableFuture<Void> faulted = new CompletableFuture<>();
+      timeline.at(0, () -> nemesis.suspendUntil(done));
+      timeline.at(timeline.nowNanos() + STEP_NANOS, () -> nemesis.whenSettled(() -> faulted.complete(null)));
+      await(() -> faulted.isDone() || context.isStopped());
+      CompletableFuture<Void> writes = preloading.start(clients);
+      await(() -> {
+        progress.step(preloading.describeProgress());
+        return writes.isDone() || context.isStopped() || preloading.isStuck();
+      });
+      clients.stop();
+      finish(writes);
+      recorder.record(preloading.result());
+      done.complete(null);
+      progress.step("testing");
     }
 
     /// Moves the load to new keys with each fault, and periodically. At a weak level, a lost write

@@ -44,6 +44,8 @@ public final class Watchdog {
           Duration.ofMinutes(15),
           time.plusNanos(FaultPlan.quietNanos(experiment) + FaultPlan.overrunNanos(experiment))
               .plus(totalTimeouts.multipliedBy(10))
+              .plus(Preloading.timeout(experiment.load()))
+              .plus(LivenessProbe.catchUpLimit(experiment.load()))
               .plus(Audit.timeout(experiment))
               .plusMinutes(5),
           Duration.ofSeconds(20),

@@ -102,11 +102,12 @@ final class CellCampaign {
   private CampaignScope prepareStreams() throws IOException {
     CampaignScope scope = CampaignScope.of(executor, List.of());
     for (MatrixCell.Mix mix : cell.mixes()) {
-      if (mix.equals(MatrixCell.Mix.HUNT)) {
-        ScenarioSwarm swarm =
+      if (mix.isHunt()) {
+        ScenarioSwarm all =
             ScenarioSwarm.of(
                     cell.cluster(), OptionalInt.of(cluster.nodes()), known, executor.drivers())
                 .with(cell.testSettings());
+        ScenarioSwarm swarm = mix.scenario().map(one -> all.only(List.of(one))).orElse(all);
         streams.add(PlannedRun.drawnFrom(swarm, seed).iterator());
         scope = CampaignScope.of(swarm, executor.drivers());
       } else {
@@ -187,7 +188,7 @@ final class CellCampaign {
     Budget budget = Budget.until(deadline).endingWhen(cell.goal()::isFoundIn);
     campaign.perform(
         streams.get(mix),
-        cell.mixes().get(mix).equals(MatrixCell.Mix.HUNT)
+        cell.mixes().get(mix).isHunt()
             ? budget.startingBefore(deadline.within(time))
             : budget.limitedTo(1),
         listener);

@@ -1,4 +1,6 @@
 package dev.labrys.harness.suite;
+import dev.labrys.harness.search.scenario.Scenarios;
+import dev.labrys.harness.search.scenario.Scenario;
 
 import dev.labrys.harness.engine.Drivers;
 import dev.labrys.harness.engine.spec.ClusterPlan;
@@ -85,6 +87,17 @@ public record MatrixCell(
 
     /// Stands for each [GrayFailure] that is possible.
     static final String GRAY_FAILURES = "gray-failures";
+
+    boolean isHunt() {
+      return faults.split(":")[0].equals(HUNT.faults());
+    }
+
+    /// Returns the only scenario of a hunt, which is written as `hunt:NAME`.
+    Optional<Scenario> scenario() {
+      return isHunt() && !equals(HUNT)
+          ? Optional.of(Scenarios.named(faults.substring(faults.indexOf(':') + 1)))
+          : Optional.empty();
+    }
 
     Optional<GrayFailure> failure() {
       return GrayFailure.named(faults);

@@ -1,4 +1,5 @@
 package dev.labrys.harness.suite;
+import dev.labrys.cluster.config.ByteSize;
 
 import dev.labrys.checker.run.Symptom;
 import dev.labrys.cluster.Deployment;
@@ -203,7 +204,7 @@ public record Suite(
       if (cell.cluster().minorityLosses().stream().map(Fault::kind).anyMatch(allowed::contains)) {
         MatrixCell.Mix mix =
             new MatrixCell.Mix(
-                cell.mixes().contains(MatrixCell.Mix.HUNT)
+                cell.mixes().stream().anyMatch(MatrixCell.Mix::isHunt)
                     ? cell.cluster().tested().defaultWorkload()
                     : cell.mixes().getFirst().workload(),
                 MatrixCell.Mix.AVAILABILITY);
@@ -230,7 +231,7 @@ public record Suite(
     return cells.stream()
         .filter(cell -> cell.cluster().equals(cluster))
         .flatMap(cell -> cell.mixes().stream())
-        .filter(mix -> mix.failure().isEmpty())
+        .filter(mix -> mix.failure().isEmpty() && !mix.isHunt())
         .flatMap(mix ->
             mix
                 .file()
@@ -418,8 +419,10 @@ public record Suite(
   private static MatrixCell.Mix mix(String workload, Yaml yaml, Target target) {
     String faults = YamlFields.text(yaml);
     Duration election = target.cluster().electionTimeout();
-    if (faults.equals(MatrixCell.Mix.HUNT.faults())) {
-      return MatrixCell.Mix.HUNT;
+    MatrixCell.Mix hunt = new MatrixCell.Mix(MatrixCell.Mix.HUNT.workload(), faults);
+    if (hunt.isHunt()) {
+      YamlFields.parse(yaml, _ -> hunt.scenario());
+      return hunt;
     }
     if (!Plan.isPath(faults)) {
       MatrixCell.Mix mix = new MatrixCell.Mix(workload, faults);

@@ -1,4 +1,5 @@
 package dev.labrys.checker.run.coverage;
+import java.util.stream.Stream;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
@@ -43,8 +44,10 @@ public final class CoverageCheck {
   public static List<CheckResult> check(RunRecord record) {
     CoverageCheck check = new CoverageCheck(record);
     Optional<CheckResult> operations =
-        record.setup().checks().stream()
-            .flatMap(spec -> check.checkOperations(spec.model()).stream())
+        Stream.concat(
+                check.checkPreload().stream(),
+                record.setup().checks().stream()
+                    .flatMap(spec -> check.checkOperations(spec.model()).stream()))
             .findFirst()
             .or(check::checkFeatures);
 
@@ -58,6 +61,17 @@ public final class CoverageCheck {
             operations
                 .or(new FaultLeakDetector(record)::checkLinkTest)
                 .orElseGet(() -> check.valid("; no faults were requested")));
+  }
+
+  private Optional<CheckResult> checkPreload() {
+    return events.entries(Entry.Preloaded.class).stream()
+        .filter(preload -> preload.written() < preload.planned())
+        .findFirst()
+        .map(preload ->
+            vacuous(
+                "incomplete preload",
+                "the cluster accepted only %,d of the %,d values of the preload; the last error: %s"
+                    .formatted(preload.written(), preload.planned(), preload.lastError())));
   }
 
   /// Returns why the operations of a model are too trivial to be meaningful, or empty if they are

@@ -234,6 +234,9 @@ public final class ClusterHealth {
       // A transfer that is refused again and again must not excuse itself.
       return fault.wasInjected();
     }
+    if (fault.fault().bytesPerSecond() > 0) {
+      return fault.wasStarted() && !hasRoomForLoad(fault.fault().bytesPerSecond());
+    }
     long drift = fault.fault().driftMillionths();
     boolean isMild =
         (drift > 0 || fault.has(FaultEffect.DELAYS_MESSAGES, FaultEffect.DELAYS_WRITES))
@@ -241,6 +244,16 @@ public final class ClusterHealth {
             && drift <= 1_000_000 / MILD_DIVISOR
             && fault.fault().delayNanos() <= setup.electionNanos() / MILD_DIVISOR;
     return fault.wasStarted() && !isMild;
+  }
+
+  /// Returns whether a link of this speed is healthy. The load must leave room on it for a node to
+  /// catch up, and bytes must be counted, so that a transfer is not taken for an outage.
+  private boolean hasRoomForLoad(long bytesPerSecond) {
+    return events.latest(Entry.TrafficCounted.class, NEVER).isPresent()
+        && events
+            .latest(Entry.LoadLimited.class, NEVER)
+            .filter(load -> 2 * load.entry().bytesPerSecond() <= bytesPerSecond)
+            .isPresent();
   }
 
   private void addFault(RecordedFault fault) {

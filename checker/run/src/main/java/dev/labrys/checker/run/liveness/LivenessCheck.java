@@ -51,6 +51,8 @@ import java.util.stream.Stream;
 /// and times out at 20 s, it covers just 4 s: the request may have been lost, and the cluster may
 /// have recovered long before. That result is inconclusive.
 ///
+/// A replica that must fetch much data is measured in bytes instead of seconds: see [Transfers].
+///
 /// The windows of at least one bound are judged, and so is the last one, which [LivenessWatch]
 /// keeps open until it is decided. This class also checks that restarted nodes become ready in
 /// time, and that nodes answer every request if they promise to. See `docs/reference/liveness.md`.
@@ -218,6 +220,18 @@ public final class LivenessCheck {
         report(debt, proof.get(), window);
       }
       return;
+    }
+    // The run keeps a window open for a replica that has been behind for one bound.
+    for (Obligation replica : ledger.behindSince(window.toNanos() - 2 * boundNanos)) {
+      undecided.add(
+          CheckResult.StatusOnly.anomaly(
+              CHECKER,
+              "replica still behind",
+              "%s by %s, %s; that proves no violation, because it has not exceeded a budget of bytes for a bound"
+                  .formatted(
+                      replica.describeFailure(),
+                      Timed.seconds(window.toNanos()),
+                      window.describe())));
     }
   }
 

@@ -128,10 +128,20 @@ public final class LivenessWatch {
         && debts(Long.MIN_VALUE).findAny().isEmpty();
   }
 
-  /// Returns whether something has been failing since before `nanos`, and no violation is proven
-  /// yet.
+  /// Returns whether something has been failing or catching up since before `nanos`, and no
+  /// violation is proven yet.
   public boolean isUndecided(long nanos) {
-    return violated.isEmpty() && debts(nanos).findAny().isPresent();
+    return violated.isEmpty() && (debts(nanos).findAny().isPresent() || !behind(nanos).isEmpty());
+  }
+
+  /// Returns whether a replica has been behind for a bound, but has made progress during it.
+  public boolean isCatchingUp() {
+    Set<String> stuck = lagging(nowNanos - boundNanos);
+    return behind(nowNanos - boundNanos).stream().anyMatch(each -> !stuck.contains(each.node()));
+  }
+
+  private List<Obligation> behind(long sinceNanos) {
+    return ledger.map(current -> current.behindSince(sinceNanos)).orElse(List.of());
   }
 
   /// Returns whether a proven outage is still going on and has lasted for less than two bounds, so
@@ -175,7 +185,7 @@ public final class LivenessWatch {
   /// Returns the nodes that have not been seen to advance since before `nanos`.
   public Set<String> lagging(long nanos) {
     return debts(nanos)
-        .filter(debt -> debt.obligation.kind() == Obligation.Kind.CATCH_UP)
+        .filter(debt -> debt.obligation.kind() == Obligation.Kind.PROGRESS)
         .map(debt -> debt.obligation.node())
         .collect(Collectors.toUnmodifiableSet());
   }

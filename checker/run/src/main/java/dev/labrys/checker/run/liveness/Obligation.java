@@ -23,7 +23,10 @@ public record Obligation(Kind kind, String node, String key) {
     WRITE(Violation.Kind.NO_RECOVERY, "recovery"),
     READ(Violation.Kind.NO_RECOVERY, "recovery"),
     LEADER(Violation.Kind.NO_RECOVERY, "recovery"),
+    /// A replica catches up within its [budget of bytes][Transfers].
     CATCH_UP(Violation.Kind.STUCK_REPLICA, "replicas"),
+    /// Until then, it advances or receives its data.
+    PROGRESS(Violation.Kind.STUCK_REPLICA, "replicas"),
     LASTING_LEADER(Violation.Kind.UNSTABLE_LEADERSHIP, "leadership"),
     MEMBERSHIP_CHANGE(Violation.Kind.FAILED_ADMIN_OPERATION, "membership change"),
     LEADERSHIP_TRANSFER(Violation.Kind.FAILED_ADMIN_OPERATION, "leadership transfer");
@@ -72,7 +75,8 @@ public record Obligation(Kind kind, String node, String key) {
                       .formatted(kind == Kind.WRITE ? "writes" : "reads", through)
                   : "%s could not be %s%s".formatted(key, verb, through));
       case LEADER -> Optional.of("the group %s had no leader".formatted(key));
-      case CATCH_UP -> Optional.of("the replica of %s is stuck".formatted(node));
+      case CATCH_UP -> Optional.of("the replica of %s does not catch up".formatted(node));
+      case PROGRESS -> Optional.of("the replica of %s is stuck".formatted(node));
       case LASTING_LEADER, MEMBERSHIP_CHANGE, LEADERSHIP_TRANSFER -> Optional.empty();
     };
   }
@@ -86,7 +90,8 @@ public record Obligation(Kind kind, String node, String key) {
       case WRITE -> "no write%s succeeded".formatted(scope);
       case READ -> "no read%s succeeded".formatted(scope);
       case LEADER -> "no leader was seen" + group;
-      case CATCH_UP -> node + " made no progress" + group;
+      case CATCH_UP -> node + " did not catch up" + group;
+      case PROGRESS -> node + " made no progress" + group;
       case LASTING_LEADER -> "one leader after another was deposed" + group;
       case MEMBERSHIP_CHANGE, LEADERSHIP_TRANSFER -> "every %s failed".formatted(kind.property);
     };

@@ -1,4 +1,5 @@
 package dev.labrys.checker.run.liveness;
+import dev.labrys.history.record.Guarantee;
 
 import dev.labrys.checker.run.crash.CrashCheck;
 import dev.labrys.checker.run.liveness.Obligation.Kind;
@@ -51,6 +52,10 @@ final class ObligationLedger {
 
   private final Map<String, Group> groups = new TreeMap<>();
   private final Predicate<String> isJudged;
+  private final Transfers transfers;
+
+  /// Since when each replica has not been seen to have caught up.
+  private final Map<Obligation, Long> behindSince = new LinkedHashMap<>();
 
   /// The indexes of one node.
   private static final class Replica {
@@ -59,6 +64,9 @@ final class ObligationLedger {
 
     /// The index that this node must apply. It does not grow until the node has reached it.
     long target = Long.MAX_VALUE;
+
+    /// When the target was set.
+    long targetNanos;
 
     /// The highest index that this node has applied in the window; empty until it has answered.
     OptionalLong applied = OptionalLong.empty();
@@ -85,6 +93,7 @@ final class ObligationLedger {
     this.events = events;
     this.setup = events.setup();
     this.window = window;
+    this.transfers = new Transfers(events, window.fromNanos());
     window.core().stream().filter(events::hasReportedStatus).forEach(group(Groups.MAIN)::replica);
     if (window.hasClients()) {
       senders.entrySet().stream()
@@ -113,6 +122,14 @@ final class ObligationLedger {
   List<LivenessDebt> unmet() {
     return Stream.concat(settledLate.stream(), open.values().stream())
         .filter(debt -> debt.isOverdue() || debt.isInitial)
+        .toList();
+  }
+
+  /// Returns the obligations of the replicas that have been catching up since `nanos` or earlier.
+  List<Obligation> behindSince(long nanos) {
+    return behindSince.entrySet().stream()
+        .filter(replica -> replica.getValue() <= nanos)
+        .map(Map.Entry::getKey)
         .toList();
   }
 
@@ -228,13 +245,23 @@ final class ObligationLedger {
     if (request.isOk() && time.toNanos() >= window.fromNanos()) {
       firstSuccesses.putIfAbsent(obligation.kind(), time.toNanos());
     }
-    if (isMet) {
+    if (isMet || awaitsTransfer(obligation, time.toNanos())) {
       failedRequests.remove(obligation);
       succeed(obligation, time.fromNanos(), time.toNanos());
     } else {
       failedRequests(obligation).putLast(request.function(), request);
       fail(obligation, time.fromNanos(), time.toNanos(), () -> lastError(request.error()));
     }
+  }
+
+  /// Returns whether a request may fail because a node that it needs is receiving its data: the
+  /// node that owes it, or one without which there is no majority.
+  private boolean awaitsTransfer(Obligation obligation, long nanos) {
+    List<String> receiving =
+        window.core().stream().filter(node -> transfers.isReceiving(node, nanos)).toList();
+    return receiving.contains(obligation.node())
+        || (!receiving.isEmpty()
+            && window.core().size() - receiving.size() <= setup.nodes().size() / 2);
   }
 
   void accept(Timed<?> timed) {
@@ -372,14 +399,17 @@ final class ObligationLedger {
       }
     }
 
-    /// Counts a poll as an attempt of its node to catch up. The attempt succeeds if the node has
-    /// advanced, or has applied all committed entries and the whole log of the leader.
+    /// Counts a poll as an attempt of its node to catch up. It has made progress if it has
+    /// advanced, or is receiving its data. It has caught up if it has applied what was committed,
+    /// and what the leader had, at most one bound ago.
     void onPoll(long nanos, Entry.Polled poll) {
-      Obligation catchUp = new Obligation(Kind.CATCH_UP, poll.node(), name);
+      String node = poll.node();
+      if (poll.status().isEmpty() && isMain() && !events.hasReportedStatus(node)) {
+        attemptWithoutIndex(node, nanos);
+        return;
+      }
       if (poll.status().isEmpty()) {
-        if (!isMain() || events.hasReportedStatus(poll.node())) {
-          fail(catchUp, nanos, nanos, () -> "it is running, but does not report its status");
-        }
+        attempt(node, nanos, false, () -> "it is running, but does not report its status");
         return;
       }
       NodeStatus status = poll.status().get();
@@ -387,16 +417,19 @@ final class ObligationLedger {
         onLeader(nanos, status.term());
       }
       long applied = status.log().progress();
-      if (applied < 0 && events.owesIndex(name, poll.node(), status.isLeader(), nanos)) {
-        fail(catchUp, nanos, nanos, () -> "it has stopped reporting its index");
+      if (applied < 0 && events.owesIndex(name, node, status.isLeader(), nanos)) {
+        attempt(node, nanos, false, () -> "it has stopped reporting its index");
         return;
       }
-      Replica replica = replica(poll.node());
+      Replica replica = replica(node);
       replica.known =
           Math.max(
               Math.max(applied, status.log().committed()),
               status.isLeader() ? status.log().last() : -1);
       long due = replicas.values().stream().mapToLong(each -> each.known).max().orElseThrow();
+      if (replica.target == Long.MAX_VALUE) {
+        replica.targetNanos = nanos;
+      }
       long target = Math.min(replica.target, due);
       boolean hasReached = applied < 0 || applied >= target;
       long before = replica.applied.orElse(applied);
@@ -406,10 +439,50 @@ final class ObligationLedger {
           hasReached
               && hasSeenLeader
               && replicas.values().stream().allMatch(each -> each.applied.isPresent());
-      if (hasReached || applied > before) {
-        succeed(catchUp, nanos, nanos);
+      if (applied < 0) {
+        attemptWithoutIndex(node, nanos);
+      } else if (hasReached && nanos - replica.targetNanos <= setup.recoveryNanos()) {
+        onCaughtUp(node, nanos);
       } else {
-        fail(catchUp, nanos, nanos, () -> StallDiagnosis.describeLag(status.log(), target));
+        attempt(
+            node,
+            nanos,
+            hasReached || applied > before,
+            () -> StallDiagnosis.describeLag(status.log(), hasReached ? due : target));
+      }
+    }
+
+    /// Without an index, only a link that stays busy shows that a node has not caught up.
+    private void attemptWithoutIndex(String node, long nanos) {
+      if (transfers.isLinkBusy(node, nanos)) {
+        attempt(node, nanos, true, () -> "it reports no index, and its link is still busy");
+      } else {
+        onCaughtUp(node, nanos);
+      }
+    }
+
+    private void onCaughtUp(String node, long nanos) {
+      Obligation catchUp = new Obligation(Kind.CATCH_UP, node, name);
+      succeed(new Obligation(Kind.PROGRESS, node, name), nanos, nanos);
+      succeed(catchUp, nanos, nanos);
+      behindSince.remove(catchUp);
+    }
+
+    /// Counts a poll that does not show that its node has caught up.
+    private void attempt(String node, long nanos, boolean hasAdvanced, Supplier<String> detail) {
+      Obligation progress = new Obligation(Kind.PROGRESS, node, name);
+      Obligation catchUp = new Obligation(Kind.CATCH_UP, node, name);
+      if (!hasAdvanced && !transfers.isReceiving(node, nanos)) {
+        fail(progress, nanos, nanos, detail);
+      } else {
+        succeed(progress, nanos, nanos);
+        // The simulated network has no bandwidth, so there it is enough to advance.
+        if (!setup.has(Guarantee.VIRTUAL_TIME)) {
+          behindSince.putIfAbsent(catchUp, nanos);
+        }
+      }
+      if (behindSince.containsKey(catchUp) && transfers.isOverBudget(node, nanos)) {
+        fail(catchUp, nanos, nanos, () -> detail.get() + "; " + transfers.describe(node, nanos));
       }
     }
 

@@ -39,6 +39,7 @@ public final class ExistingClusterInspector {
           Capability.CUT_CLIENTS,
           Capability.DROP_PACKETS,
           Capability.DELAY_LINKS,
+          Capability.LIMIT_BANDWIDTH,
           Capability.TRANSFER_LEADERSHIP);
 
   private final Terminal terminal;

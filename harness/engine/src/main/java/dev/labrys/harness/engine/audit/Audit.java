@@ -99,7 +99,7 @@ public final class Audit {
   /// @param clients the client pool of the load, which is closed
   /// @param operations the number of its operations
   /// @param isStopped whether the run should end early, and so skip the replicas
-  public record Load(ClientPool clients, long operations, BooleanSupplier isStopped) {}
+  public record Load(ClientPool clients, List<Action> finalReads, long operations, BooleanSupplier isStopped) {}
 
   public Audit(
       Experiment experiment,
@@ -142,7 +142,7 @@ public final class Audit {
       return;
     }
     ReadBack all =
-        new ReadBack(load.clients().finalReads().toList(), retryBudget(1))
+        new ReadBack(load.finalReads(), retryBudget(1))
             .continuing(experiment.workload(), load.operations())
             .perform(this::connectToCluster);
     recorder.record(all.toEntry(AuditStep.CLUSTER, ""));

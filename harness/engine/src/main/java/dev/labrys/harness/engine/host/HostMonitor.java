@@ -1,4 +1,6 @@
 package dev.labrys.harness.engine.host;
+import java.util.TreeMap;
+import java.util.SortedMap;
 
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
@@ -17,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/// Records the stalls and shortages of this machine, and the resources that nodes use, until it is
+/// Records the stalls and shortages of this machine, and the resources and traffic of the nodes, until it is
 /// closed.
 public final class HostMonitor implements AutoCloseable {
   /// The interval between measurements, and thus the delay with which stalls are recorded.
@@ -59,6 +61,8 @@ public final class HostMonitor implements AutoCloseable {
     cluster
         .find(Cluster.Remote.class)
         .ifPresent(remote -> remote.watchHosts(new RemoteHosts(onHostLost)));
+    // A node must be seen once while it runs.
+    cluster.find(Cluster.Monitored.class).ifPresent(this::countTraffic);
     this.thread = Thread.ofPlatform().name("host monitor").start(this::watch);
   }
 
@@ -104,13 +108,30 @@ public final class HostMonitor implements AutoCloseable {
           if (measurement.isDone()) {
             measurement =
                 CompletableFuture.runAsync(
-                    () -> cluster.nodes().forEach(node -> measure(local, node)),
+                    () -> {
+                      countTraffic(local);
+                      cluster.nodes().forEach(node -> measure(local, node));
+                    },
                     task -> Thread.ofPlatform().daemon().name("resource meter").start(task));
           }
         }
       }
     } catch (UncheckedIOException _) {
       // The record cannot be written, which the run reports when it closes the recorder.
+    }
+  }
+
+  private void countTraffic(Cluster.Monitored local) {
+    SortedMap<String, Long> counts = new TreeMap<>();
+    try {
+      for (NodeId node : cluster.nodes()) {
+        local.receivedBytes(node).ifPresent(bytes -> counts.put(node.name(), bytes));
+      }
+    } catch (IOException _) {
+      // The next count includes these bytes.
+    }
+    if (counts.size() == cluster.nodes().size() && !isClosed) {
+      recorder.record(new Entry.TrafficCounted(counts));
     }
   }
 

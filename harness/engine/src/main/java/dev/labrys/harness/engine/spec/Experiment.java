@@ -1,4 +1,7 @@
 package dev.labrys.harness.engine.spec;
+import dev.labrys.history.record.Guarantee;
+import dev.labrys.workload.Preload;
+import java.util.function.Function;
 
 import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.Client;
@@ -38,6 +41,10 @@ public record Experiment(
 
   public Experiment {
     InvalidInputException.require(!name.isBlank(), "the run name must not be blank");
+    InvalidInputException.require(
+        (load.valueSize() == 0 && load.preload() == 0)
+            || !cluster.deployment().has(Guarantee.VIRTUAL_TIME),
+        "'value-size' and 'preload' need real nodes: use --deploy processes or containers");
   }
 
   /// Creates an experiment that is not part of a hunt.
@@ -63,6 +70,9 @@ public record Experiment(
 
   /// The value of each [TestSetting], except the recovery bound, which belongs to the faults.
   public record Load(TestSettings settings) {
+    /// A generous estimate of the size of a request without padding, in any protocol.
+    public static final int REQUEST_BYTES = 1 << 10;
+
     public Load {
       settings = settings.without(TestSetting.RECOVERY).withDefaults();
     }
@@ -112,6 +122,21 @@ public record Experiment(
 
     public Client.Routing routing() {
       return settings.get(TestSetting.ROUTE);
+    }
+
+    /// Returns the bytes to which values are padded; 0 if they are not.
+    public int valueSize() {
+      return Math.toIntExact(settings.find(TestSetting.VALUE_SIZE).orElse(0L));
+    }
+
+    /// Returns the bytes to write before the load.
+    public long preload() {
+      return settings.find(TestSetting.PRELOAD).orElse(0L);
+    }
+
+    /// Estimates the bytes per second of the requests; 0 if their rate has no limit.
+    public long bytesPerSecond() {
+      return Math.round(rate() * (valueSize() + REQUEST_BYTES));
     }
   }
 
@@ -192,7 +217,7 @@ public record Experiment(
   ///
   /// @throws InvalidInputException if there is no such workload, or the cluster can't run it
   public WorkloadPlan workload() {
-    WorkloadPlan workload = SupportedWorkloads.of(cluster).require(load.workload());
+    WorkloadPlan workload = withPreload(SupportedWorkloads.of(cluster)::require);
     return cluster.running().isPresent() ? workload.confined() : workload;
   }
 
@@ -204,7 +229,16 @@ public record Experiment(
 
   /// Returns the check of each model of the workload.
   public Map<String, Check> checks() {
-    return (hasBuiltInWorkload() ? Workloads.BUILT_IN.named(load.workload()) : workload()).checks();
+    return (hasBuiltInWorkload() ? withPreload(Workloads.BUILT_IN::named) : workload()).checks();
+  }
+
+  private WorkloadPlan withPreload(Function<String, WorkloadPlan> byName) {
+    WorkloadPlan workload = byName.apply(load.workload());
+    try {
+      return load.preload() == 0 ? workload : workload.checking(byName.apply(Preload.WORKLOAD));
+    } catch (InvalidInputException e) {
+      throw InvalidInputException.in("'preload' writes to registers", e);
+    }
   }
 
   /// Limits `work` to the configured rate.

@@ -147,7 +147,7 @@ final class AuditTest {
             recorder,
             cluster,
             cluster::advance,
-            new Audit.Load(clients, KEYS, () -> isStopped))
+            new Audit.Load(clients, clients.finalReads().toList(), KEYS, () -> isStopped))
         .perform();
     cluster.advance(SECOND);
     RunRecord record = recorder.toRecord();

@@ -17,7 +17,26 @@ public record Scenario(
     String description,
     Weight weight,
     List<ScenarioRequirement> needs,
-    Function<ScenarioRunBuilder, Experiment> draw) {
+    Function<ScenarioRunBuilder, Experiment> draw,
+    Tuning tuning) {
+
+  Scenario(
+      String name,
+      String description,
+      Weight weight,
+      List<ScenarioRequirement> needs,
+      Function<ScenarioRunBuilder, Experiment> draw) {
+    this(name, description, weight, needs, draw, Tuning.VARIED);
+  }
+
+  /// Where the settings of a run come from.
+  enum Tuning {
+    /// The settings of the system are drawn, and the user may choose the load.
+    VARIED,
+    /// The scenario needs its own rate and size of values. The system keeps its ordinary settings,
+    /// because the extreme ones that hunts draw are meant for tiny values.
+    OWN_LOAD
+  }
 
   /// How often a scenario is drawn with each [ClusterProfile], relative to the others. Simulated
   /// servers draw a blend.

@@ -1,4 +1,5 @@
 package dev.labrys.harness.search.scenario;
+import dev.labrys.harness.systemfile.settings.TestSetting;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Settings;
@@ -282,8 +283,12 @@ public final class ScenarioSwarm {
                 each -> scenario.needs().stream().allMatch(need -> need.unmetBy(each).isEmpty()))
             .findFirst()
             .orElseGet(() -> choice.anyOf(examples(scenario)));
-    RandomDraw draw = new RandomDraw(root.stream("run"), drawn.plan().electionTimeout().toNanos());
     TestSettings testSettings = choices.testSettings().or(cluster.testSettings());
+    if (scenario.tuning() == Scenario.Tuning.OWN_LOAD) {
+      drawn = drawn(cluster.with(drawn.nodes(), cluster.settings()));
+      testSettings = testSettings.without(TestSetting.RATE).without(TestSetting.VALUE_SIZE);
+    }
+    RandomDraw draw = new RandomDraw(root.stream("run"), drawn.plan().electionTimeout().toNanos());
     ClusterProfile.Timing timing = drawn.profile().timing(draw, drawn).with(testSettings);
     List<String> drawnKeys =
         drawn.plan().settings().names().stream()
@@ -311,12 +316,13 @@ public final class ScenarioSwarm {
   }
 
   private Stream<DrawnCluster> clusters(RandomDraw draw) {
-    return Stream.generate(() -> {
-      ClusterPlan plan =
-          cluster.running().isPresent() ? cluster : withSize(withSettings(draw), draw);
-      return new DrawnCluster(
-          plan, plan.tested(), capabilities, plan.tolerances(), ClusterProfile.of(plan));
-    });
+    return Stream.generate(
+        () -> drawn(cluster.running().isPresent() ? cluster : withSize(withSettings(draw), draw)));
+  }
+
+  private DrawnCluster drawn(ClusterPlan plan) {
+    return new DrawnCluster(
+        plan, plan.tested(), capabilities, plan.tolerances(), ClusterProfile.of(plan));
   }
 
   private ClusterPlan withSize(ClusterPlan plan, RandomDraw draw) {

@@ -64,7 +64,8 @@ public final class Scenarios {
           SteadyState.SCENARIO,
           CrashPointScenarios.FIRST_START,
           CrashPointScenarios.SOLE_FIRST_START,
-          CrashPointScenarios.MAINTENANCE);
+          CrashPointScenarios.MAINTENANCE,
+          SlowCatchUp.SCENARIO);
 
   private Scenarios() {}
 

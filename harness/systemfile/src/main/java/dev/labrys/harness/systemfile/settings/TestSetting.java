@@ -101,8 +101,29 @@ public record TestSetting<T>(
           "that of the system file, or else it follows from the election timeout; see"
               + " docs/reference/liveness.md");
 
+  public static final TestSetting<Long> VALUE_SIZE =
+      new TestSetting<>(
+          "value-size",
+          Optional.empty(),
+          Scope.ANY_TEST,
+          ValueType.sizeUpTo(4 << 20),
+          Optional.empty(),
+          "Size to which real clients pad the values of registers, such as 64KiB.",
+          "no padding");
+
+  public static final TestSetting<Long> PRELOAD =
+      new TestSetting<>(
+          "preload",
+          Optional.empty(),
+          Scope.ANY_TEST,
+          ValueType.sizeUpTo(16L << 30),
+          Optional.empty(),
+          "Data to write to a real cluster before the load, such as 30MiB. The audit reads a sample"
+              + " of it.",
+          "none");
+
   public static final List<TestSetting<?>> ALL =
-      List.of(WORKLOAD, TIME, RATE, CLIENTS, ROUTE, CLIENT_TIMEOUT, RECOVERY);
+      List.of(WORKLOAD, TIME, RATE, CLIENTS, ROUTE, CLIENT_TIMEOUT, RECOVERY, VALUE_SIZE, PRELOAD);
 
   /// The settings that system files, suites and hunts accept too.
   public static final List<TestSetting<?>> SHARED =

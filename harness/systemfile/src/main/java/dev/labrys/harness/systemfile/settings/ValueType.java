@@ -1,4 +1,5 @@
 package dev.labrys.harness.systemfile.settings;
+import dev.labrys.cluster.config.ByteSize;
 
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
@@ -60,6 +61,19 @@ public record ValueType<T>(
           return count.intValue();
         },
         String::valueOf);
+  }
+
+  static ValueType<Long> sizeUpTo(long max) {
+    return new ValueType<>(
+        "SIZE",
+        Long.class,
+        text -> {
+          long bytes = ByteSize.parse(text);
+          InvalidInputException.require(
+              bytes <= max, "expected at most %s, not '%s'".formatted(ByteSize.format(max), text));
+          return bytes;
+        },
+        ByteSize::format);
   }
 
   static <E extends Enum<E>> ValueType<E> oneOf(Class<E> type) {

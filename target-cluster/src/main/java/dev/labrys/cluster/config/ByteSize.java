@@ -1,11 +1,10 @@
-package dev.labrys.harness.suite;
+package dev.labrys.cluster.config;
 
-import dev.labrys.cluster.config.InvalidInputException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Parses sizes such as `16MiB` or `0B`.
+/// Parses and formats sizes such as `16MiB` or `0B`.
 public final class ByteSize {
   private static final List<String> UNITS = List.of("B", "KiB", "MiB", "GiB");
   private static final int STEP_BITS = 10;
@@ -28,5 +27,12 @@ public final class ByteSize {
       throw new InvalidInputException("\"%s\" is too large".formatted(text));
     }
     return count << bits;
+  }
+
+  /// Returns the text that [#parse] reads, with the largest unit that is exact.
+  public static String format(long bytes) {
+    int unit =
+        bytes == 0 ? 0 : Math.min(Long.numberOfTrailingZeros(bytes) / STEP_BITS, UNITS.size() - 1);
+    return (bytes >> (unit * STEP_BITS)) + UNITS.get(unit);
   }
 }

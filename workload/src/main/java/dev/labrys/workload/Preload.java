@@ -1,0 +1,95 @@
+package dev.labrys.workload;
+
+import dev.labrys.cluster.Action;
+import dev.labrys.history.Outcome;
+import dev.labrys.history.Value;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/// Fills the store before the load. It writes a number to each of many registers that the load does
+/// not use, and repeats each write until it is acknowledged. Clients pad those numbers.
+///
+/// Unlike other generators, it is mutable, because it runs only once. This class is thread-safe.
+public final class Preload implements Generator {
+  /// The name and the model of the workload whose check covers the preloaded registers.
+  public static final String WORKLOAD = "register";
+
+  /// The minimum size of a preloaded value, so that much data needs few operations.
+  public static final int MIN_VALUE_BYTES = 64 << 10;
+
+  private static final String KEY_PREFIX = "preload-";
+  private static final int CONCURRENCY = 4;
+  private static final int SAMPLES = 32;
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final int count;
+  private final Deque<Action> failed = new ArrayDeque<>();
+  private final List<Value> written = new ArrayList<>();
+  private int started;
+  private long nextRetryNanos;
+
+  /// @param valueBytes the size of the values of the load
+  public Preload(long bytes, int valueBytes) {
+    this.count = Math.toIntExact(Math.ceilDiv(bytes, Math.max(valueBytes, MIN_VALUE_BYTES)));
+  }
+
+  /// Returns whether an action concerns a preloaded register.
+  public static boolean owns(Action action) {
+    return action.key() instanceof Value.Text(String key) && key.startsWith(KEY_PREFIX);
+  }
+
+  @Override
+  public synchronized Choice next(Context context, RandomGenerator random) {
+    int pending = started - written.size();
+    if (!failed.isEmpty() && context.timeNanos() >= nextRetryNanos) {
+      nextRetryNanos = context.timeNanos() + RETRY_NANOS;
+      return new Act(failed.remove(), this);
+    }
+    if (started < count && pending < CONCURRENCY) {
+      started++;
+      Value key = Value.of(KEY_PREFIX + started);
+      return new Act(new Action(WORKLOAD, "write", key, Value.of(started)), this);
+    }
+    return isComplete() ? new Done() : new Wait(failed.isEmpty() ? NO_TIME : nextRetryNanos, this);
+  }
+
+  @Override
+  public synchronized Generator completed(int client, Action action, Outcome outcome) {
+    if (outcome instanceof Outcome.Ok) {
+      written.add(action.key());
+    } else {
+      failed.add(action);
+    }
+    return this;
+  }
+
+  /// Returns reads of a sample of the registers, from the first that was written to the last.
+  @Override
+  public synchronized Generator finalReads() {
+    int samples = Math.min(SAMPLES, written.size());
+    return Generator.each(
+        IntStream.range(0, samples)
+            .mapToObj(i -> written.get(i * (written.size() - 1) / Math.max(1, samples - 1)))
+            .map(key -> new Action(WORKLOAD, "read", key, Value.nil()))
+            .toList());
+  }
+
+  /// Returns the number of values to write.
+  public int count() {
+    return count;
+  }
+
+  /// Returns the number of writes that have been acknowledged.
+  public synchronized int written() {
+    return written.size();
+  }
+
+  public boolean isComplete() {
+    return written() == count;
+  }
+}
