@@ -8,7 +8,7 @@ import java.util.List;
 /// Looks up the built-in checkers by name.
 public final class Checkers {
   private static final String LINEARIZABLE = "linearizable";
-  private static final String LINEARIZABLE_BY_KEY = "linearizable-by-key";
+  public static final String LINEARIZABLE_BY_KEY = "linearizable-by-key";
 
   private Checkers() {}
 

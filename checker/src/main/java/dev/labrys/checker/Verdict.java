@@ -1,4 +1,5 @@
 package dev.labrys.checker;
+import dev.labrys.history.ListView;
 
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
@@ -34,7 +35,7 @@ public sealed interface Verdict {
   /// Operations of unknown outcome that are not listed never took effect.
   record Certificate(Value key, List<Operation> order, String procedure) {
     public Certificate {
-      order = List.copyOf(order);
+      order = ListView.copyOf(order);
     }
   }
 
@@ -90,5 +91,13 @@ public sealed interface Verdict {
   /// @param partitions the number of independent partitions
   /// @param configurations the number of configurations that the searches visited
   /// @param nanos the wall-clock time
-  record Effort(long operations, int partitions, long configurations, long nanos) {}
+  record Effort(long operations, int partitions, long configurations, long nanos) {
+    public Effort plus(Effort other) {
+      return new Effort(
+          operations + other.operations,
+          partitions + other.partitions,
+          configurations + other.configurations,
+          nanos + other.nanos);
+    }
+  }
 }

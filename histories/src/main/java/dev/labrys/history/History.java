@@ -11,7 +11,7 @@ import java.util.List;
 /// @param annotations faults and notes, in journal order
 public record History(List<Operation> operations, List<Event> annotations) {
   public History {
-    operations = List.copyOf(operations);
+    operations = ListView.copyOf(operations);
     annotations = List.copyOf(annotations);
   }
 

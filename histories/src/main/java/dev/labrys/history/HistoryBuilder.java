@@ -1,4 +1,8 @@
 package dev.labrys.history;
+import org.jspecify.annotations.Nullable;
+import java.util.function.IntFunction;
+import java.io.UncheckedIOException;
+import java.io.IOException;
 
 import java.util.Arrays;
 import java.util.List;
@@ -10,7 +14,9 @@ public final class HistoryBuilder {
   private static final int INITIAL_CAPACITY = 256;
 
   private final OperationPairer pairer;
+  private final int maxOnHeap;
   private Operation[] operations = new Operation[INITIAL_CAPACITY];
+  private @Nullable OperationFile overflow;
 
   public HistoryBuilder() {
     this("");
@@ -20,6 +26,13 @@ public final class HistoryBuilder {
   ///
   /// @param source the name of the file or stream, used in error messages
   public HistoryBuilder(String source) {
+    this(source, Integer.MAX_VALUE);
+  }
+
+  /// Creates a builder that keeps the operations after the first `maxOnHeap` in a temporary file.
+  /// If there are any, it can be [built][#build] only once.
+  public HistoryBuilder(String source, int maxOnHeap) {
+    this.maxOnHeap = maxOnHeap;
     pairer = new OperationPairer(source, this::keep);
   }
 
@@ -39,16 +52,48 @@ public final class HistoryBuilder {
   }
 
   private void keep(Operation operation) {
+    if (operation.index() >= maxOnHeap) {
+      spill(operation);
+      return;
+    }
     if (operation.index() >= operations.length) {
       operations = Arrays.copyOf(operations, 2 * operation.index());
     }
     operations[operation.index()] = operation;
   }
 
+  private void spill(Operation operation) {
+    try {
+      if (overflow == null) {
+        overflow = new OperationFile();
+      }
+      overflow.add(operation);
+    } catch (IOException e) {
+      throw cannotSpill(e);
+    }
+  }
+
+  private static UncheckedIOException cannotSpill(IOException cause) {
+    return new UncheckedIOException(
+        "a long history needs space in the temporary directory: " + cause.getMessage(), cause);
+  }
+
   /// Returns the history so far. Operations without a completion have an unknown outcome.
   public History build() {
-    Operation[] all = Arrays.copyOf(operations, pairer.invocations());
-    pairer.pending().forEach(operation -> all[operation.index()] = operation);
-    return new History(List.of(all), pairer.annotations());
+    // A later completion replaces each of these.
+    pairer.pending().forEach(this::keep);
+    List<Operation> first =
+        List.of(Arrays.copyOf(operations, Math.min(maxOnHeap, pairer.invocations())));
+    if (overflow == null) {
+      return new History(first, pairer.annotations());
+    }
+    try {
+      IntFunction<Operation> rest = overflow.finish();
+      return new History(
+          ListView.of(pairer.invocations(), i -> i < first.size() ? first.get(i) : rest.apply(i)),
+          pairer.annotations());
+    } catch (IOException e) {
+      throw cannotSpill(e);
+    }
   }
 }

@@ -13,10 +13,16 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 
-/// The [entries][Entry] of a run so far, indexed for the checks. It only grows. This class is
-/// thread-safe.
+/// The [entries][Entry] of a run so far, indexed for the checks. This class is thread-safe.
 public final class RunEvents {
+  /// The entries that are recorded periodically, whatever happens.
+  private static final Set<Class<?>> SAMPLES =
+      Set.of(Entry.Polled.class, Entry.ResourcesUsed.class, Entry.HostMonitored.class);
+
+  private static final int MIN_RECENT_SAMPLES = 10_000;
+
   private final Setup setup;
+  private final boolean forgetsSamples;
   private final List<Timed<?>> entries = new ArrayList<>();
   private final Map<Class<?>, List<Timed<?>>> entriesByType = new HashMap<>();
   private final Map<Long, RecordedFault> faults = new LinkedHashMap<>();
@@ -28,7 +34,10 @@ public final class RunEvents {
   private Entry.Origin origin = new Entry.Origin(0, 0);
   private long endNanos;
 
-  RunEvents(Setup setup) {
+  /// @param forgetsSamples whether to keep only the recent polls and measurements. They suffice to
+  ///   steer a run, whose memory then does not grow with its length, but not to judge it
+  RunEvents(Setup setup, boolean forgetsSamples) {
+    this.forgetsSamples = forgetsSamples;
     this.setup = setup;
   }
 
@@ -45,8 +54,14 @@ public final class RunEvents {
       case Entry.GroupsReported report -> groups.add(nanos, report);
       default -> {}
     }
-    entries.add(timed);
-    entriesByType.computeIfAbsent(timed.entry().getClass(), _ -> new ArrayList<>()).add(timed);
+    Class<?> type = timed.entry().getClass();
+    List<Timed<?>> ofType = entriesByType.computeIfAbsent(type, _ -> new ArrayList<>());
+    ofType.add(timed);
+    if (!forgetsSamples || !SAMPLES.contains(type)) {
+      entries.add(timed);
+    } else if (ofType.size() == 2 * MIN_RECENT_SAMPLES) {
+      ofType.subList(0, MIN_RECENT_SAMPLES).clear();
+    }
     extendTo(nanos);
   }
 

@@ -1,4 +1,5 @@
 package dev.labrys.history.record;
+import dev.labrys.history.ListView;
 
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
@@ -7,7 +8,6 @@ import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +17,7 @@ import java.util.TreeMap;
 /// The operations of a run, both complete and partitioned by model.
 ///
 /// @param parts the history of each model, by model name; operations keep their indices
+/// @param models the model of each operation, by operation index
 /// @param routes the nodes that each operation was sent to, by operation index
 /// @param accesses the access of each operation, by operation index
 /// @param errors the error messages of unsuccessful operations, by operation index
@@ -24,10 +25,15 @@ import java.util.TreeMap;
 public record RunHistory(
     History whole,
     Map<String, History> parts,
+    List<String> models,
     List<Route> routes,
     List<Access> accesses,
     Map<Integer, String> errors,
     List<MalformedReply> malformed) {
+  /// The number of operations that are worth keeping in memory at once. Those of a longer record
+  /// stay in a temporary file, so checks must not collect them: see [ListView].
+  public static final int MAX_ON_HEAP = Integer.getInteger("labrys.maxOperationsOnHeap", 250_000);
+
   /// The key of the invocation metadata field that names the model.
   public static final Value MODEL = Value.keyword("model");
 
@@ -83,17 +89,18 @@ public record RunHistory(
 
   /// Returns the operations in the order in which they ended.
   public List<Request> requests() {
-    List<Request> requests = new ArrayList<>();
-    parts.forEach(
-        (model, part) -> part.operations().forEach(each -> requests.add(request(model, each))));
-    requests.sort(Comparator.comparingLong(request -> request.interval().toNanos()));
-    return requests;
+    List<String> names = List.copyOf(parts.keySet());
+    List<Operation> byModel =
+        names.size() == 1
+            ? whole.operations()
+            : ListView.sortBy(whole.operations(), each -> names.indexOf(models.get(each.index())));
+    return ListView.map(ListView.sortBy(byModel, Operation::returnTime), this::request);
   }
 
-  private Request request(String model, Operation operation) {
+  private Request request(Operation operation) {
     Route route = routes.get(operation.index());
     return new Request(
-        model,
+        models.get(operation.index()),
         operation.function(),
         operation.key(),
         operation.input(),
@@ -118,6 +125,7 @@ public record RunHistory(
     private final HistoryBuilder builder;
     private final List<String> models = new ArrayList<>();
     private final List<Route> routes = new ArrayList<>();
+    private final Map<Route, Route> distinctRoutes = new HashMap<>();
     private final List<Access> accesses = new ArrayList<>();
 
     /// The last operation of each process.
@@ -127,38 +135,38 @@ public record RunHistory(
     private final List<MalformedReply> malformed = new ArrayList<>();
 
     /// @param source the name of the file that the events come from, for messages
-    Builder(Setup setup, String source) {
+    /// @param maxOnHeap see [HistoryBuilder]
+    Builder(Setup setup, String source, int maxOnHeap) {
       this.defaultModel = setup.checks().getFirst().model();
-      this.builder = new HistoryBuilder(source);
+      this.builder = new HistoryBuilder(source, maxOnHeap);
     }
 
     void add(Event event, long line) {
       builder.add(event, line);
       if (event instanceof Event.Invoked invoked) {
         lastOperationByProcess.put(invoked.process(), models.size());
-        models.add(text(invoked.extras(), MODEL).orElse(defaultModel));
+        models.add(text(invoked.extras(), MODEL).map(String::intern).orElse(defaultModel));
         accesses.add(
             text(invoked.extras(), ACCESS)
                 .map(Access::valueOf)
                 .orElseGet(() -> Access.implied(invoked.function(), invoked.input())));
         routes.add(
-            new Route(
-                text(invoked.extras(), NODE).orElse("").intern(), "", FailureReason.UNSPECIFIED));
+            route(text(invoked.extras(), NODE).orElse(""), "", FailureReason.UNSPECIFIED));
       } else if (event instanceof Event.Completed completed) {
         Map<Value, Value> extras = completed.extras().entries();
         int index = lastOperationByProcess.getOrDefault(completed.process(), -1);
         if (index >= 0) {
           routes.set(
               index,
-              new Route(
+              route(
                   routes.get(index).assignedNode(),
-                  text(completed.extras(), NODE).orElse("").intern(),
+                  text(completed.extras(), NODE).orElse(""),
                   text(completed.extras(), REASON)
                       .map(FailureReason::valueOf)
                       .orElse(FailureReason.UNSPECIFIED)));
         }
         if (extras.get(ERROR) instanceof Value.Text(String reason)) {
-          errors.put(index, reason);
+          errors.put(index, reason.intern());
           if (extras.containsKey(MALFORMED)) {
             malformed.add(
                 new MalformedReply(
@@ -171,17 +179,17 @@ public record RunHistory(
       }
     }
 
+    private Route route(String assignedNode, String lastNode, FailureReason reason) {
+      return distinctRoutes.computeIfAbsent(new Route(assignedNode, lastNode, reason), same -> same);
+    }
+
     RunHistory build() {
       History whole = builder.build();
-      Map<String, List<Operation>> byModel = new TreeMap<>();
-      for (Operation operation : whole.operations()) {
-        String model = models.get(operation.index());
-        byModel.computeIfAbsent(model, _ -> new ArrayList<>()).add(operation);
-      }
       Map<String, History> parts = new TreeMap<>();
-      byModel.forEach(
-          (model, operations) -> parts.put(model, new History(operations, whole.annotations())));
-      return new RunHistory(whole, parts, routes, accesses, errors, malformed);
+      ListView.groupBy(whole.operations(), each -> models.get(each.index()))
+          .forEach(
+              (model, operations) -> parts.put(model, new History(operations, whole.annotations())));
+      return new RunHistory(whole, parts, models, routes, accesses, errors, malformed);
     }
   }
 

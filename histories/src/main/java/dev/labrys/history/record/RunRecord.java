@@ -55,8 +55,8 @@ public record RunRecord(RunHistory history, RunEvents events, Optional<Path> nod
       throw new IllegalArgumentException("it does not begin with the setup of a run");
     }
     RunHistory.Builder history =
-        new RunHistory.Builder(started.setup(), files.history().toString());
-    RunEvents events = new RunEvents(started.setup());
+        new RunHistory.Builder(started.setup(), files.history().toString(), RunHistory.MAX_ON_HEAP);
+    RunEvents events = new RunEvents(started.setup(), false);
     events.add(new Timed<>(first.time(), started));
     for (long count = 1; reader.advance(); count++) {
       if (!(reader.event() instanceof Event.Note note)) {

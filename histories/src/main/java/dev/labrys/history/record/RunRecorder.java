@@ -34,7 +34,7 @@ public final class RunRecorder implements Closeable {
 
   private RunRecorder(Setup setup, LongSupplier clock, Destination destination, Consumer<Event> tap)
       throws IOException {
-    this.events = new RunEvents(setup);
+    this.events = new RunEvents(setup, destination instanceof Disk);
     this.clock = clock;
     this.destination = destination;
     Consumer<Event> counted =
@@ -60,7 +60,7 @@ public final class RunRecorder implements Closeable {
 
   /// Starts a record in memory. It omits the events of nodes, which must be checked as they happen.
   public static RunRecorder inMemory(Setup setup, LongSupplier clock) {
-    RunHistory.Builder history = new RunHistory.Builder(setup, "");
+    RunHistory.Builder history = new RunHistory.Builder(setup, "", Integer.MAX_VALUE);
     try {
       return new RunRecorder(setup, clock, new Memory(history), event -> history.add(event, 0));
     } catch (IOException e) {
@@ -73,7 +73,8 @@ public final class RunRecorder implements Closeable {
     return recorder;
   }
 
-  /// Returns the entries so far. The result keeps growing.
+  /// Returns the entries so far, which later ones join. If the record is in files, they lack the
+  /// older polls and measurements.
   public RunEvents events() {
     return events;
   }

@@ -191,6 +191,9 @@ public final class Run {
                 context::onViolation,
                 context.endsAtViolation() && hasVirtualTime)) {
       write(experiment);
+      CapacityEstimate.of(experiment, context.workload())
+          .shortage(Runtime.getRuntime().maxMemory(), folder.path().toFile().getUsableSpace())
+          .ifPresent(progress::anomaly);
       switch (driver) {
         case RealDriver real -> watchdog.perform(new RealRun(context, folder, real, live));
         case SimulationDriver _ -> simulate(live);

@@ -1,4 +1,5 @@
 package dev.labrys.harness.report;
+import dev.labrys.history.ListView;
 
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.result.CheckResult;
@@ -10,7 +11,6 @@ import dev.labrys.harness.report.RunReport.NodeReport;
 import dev.labrys.harness.report.RunReport.StateInterval;
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,7 +24,11 @@ final class ChartData {
   private static final int MAX_POINTS = 20_000;
   private static final int MAX_TOTAL_POINTS = 60_000;
   private static final int MAX_FUNCTIONS = 40;
-  private static final int MAX_MARKS = 5_000;
+  private static final int MAX_SERIES_POINTS = 5_000;
+
+  /// As many as a plan may have faults.
+  private static final int MAX_MARKS = 100_000;
+
   private static final int TEXT_LIMIT = 300;
   private static final int NONE = -1;
   private static final long NANOS_PER_MICRO = 1_000;
@@ -64,10 +68,8 @@ final class ChartData {
 
   /// Writes the latencies of all operations together, then those of each function.
   private void latencies() {
-    Map<String, List<Operation>> byFunction = new TreeMap<>();
-    for (Operation operation : report.history().operations()) {
-      byFunction.computeIfAbsent(operation.function(), name -> new ArrayList<>()).add(operation);
-    }
+    Map<String, List<Operation>> byFunction =
+        new TreeMap<>(ListView.groupBy(report.history().operations(), Operation::function));
     int functionCount = Math.clamp(byFunction.size(), 1, MAX_FUNCTIONS);
     int budget = Math.min(MAX_POINTS, MAX_TOTAL_POINTS / functionCount);
     json.writeObjectPropertyStart("all");
@@ -128,8 +130,7 @@ final class ChartData {
     text("name", node.name());
     arrays.values("intervals", limit(node.states()), this::state);
     arrays.objects(
-        "versions",
-        limit(node.versions()),
+        "versions", limit(node.versions()),
         version -> {
           text("name", version.name());
           time("from", version.fromNanos());
@@ -148,7 +149,7 @@ final class ChartData {
   private void series(RunReport.Series series) {
     text("name", series.name());
     json.writeBooleanProperty("isBytes", series.isBytes());
-    int stride = 1 + series.points().size() / MAX_MARKS;
+    int stride = 1 + series.points().size() / MAX_SERIES_POINTS;
     arrays.values(
         "points",
         IntStream.iterate(0, i -> i < series.points().size(), i -> i + stride)
@@ -215,8 +216,7 @@ final class ChartData {
 
   private void intervals(String name, List<Interval> intervals) {
     arrays.values(
-        name,
-        limit(intervals),
+        name, limit(intervals),
         each -> tuple(clock.clamp(each.fromNanos()), clock.clamp(each.toNanos())));
   }
 

@@ -1,7 +1,7 @@
 package dev.labrys.harness.report;
+import java.util.stream.LongStream;
 
 import dev.labrys.history.Operation;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -43,7 +43,7 @@ record TimeBuckets(long nanos, int count) {
   /// Returns the latency percentiles of successful operations, bucketed by invocation time. Empty
   /// buckets have the value -1.
   List<long[]> percentiles(List<Operation> operations, List<Integer> perMille) {
-    List<List<Long>> latencies = Stream.<List<Long>>generate(ArrayList::new).limit(count).toList();
+    List<LongStream.Builder> latencies = Stream.generate(LongStream::builder).limit(count).toList();
     for (Operation operation : operations) {
       if (operation.isOk()) {
         latencies
@@ -53,7 +53,7 @@ record TimeBuckets(long nanos, int count) {
     }
     List<long[]> lines = Stream.generate(() -> new long[count]).limit(perMille.size()).toList();
     for (int bucket = 0; bucket < count; bucket++) {
-      long[] sorted = latencies.get(bucket).stream().mapToLong(Long::longValue).sorted().toArray();
+      long[] sorted = latencies.get(bucket).build().sorted().toArray();
       for (int line = 0; line < lines.size(); line++) {
         lines.get(line)[bucket] =
             sorted.length == 0 ? -1 : Latencies.percentile(sorted, perMille.get(line));

@@ -146,7 +146,7 @@ final class RunPageTest {
 
     assertThat(page).hasSizeLessThan(2_000_000).contains("19,000 more faults not shown.");
     assertThat(page).contains("And 9,949 more reasons.");
-    assertThat(Json.array(data(page, "run").get("leaderTerms"))).hasSize(5_000);
+    assertThat(Json.array(data(page, "run").get("leaderTerms"))).hasSize(20_000);
   }
 
   @Test

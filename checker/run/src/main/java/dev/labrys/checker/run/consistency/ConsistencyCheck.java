@@ -33,27 +33,38 @@ public final class ConsistencyCheck {
   }
 
   /// Checks the operations that belong to the model with the given name.
-  public static List<CheckResult> check(RunRecord record, String model, Checker checker) {
+  ///
+  /// @param isKeyed whether `checker` treats each key by itself
+  public static List<CheckResult> check(
+      RunRecord record, String model, Checker checker, boolean isKeyed) {
     RunHistory history = record.history();
     History part = history.of(model);
+    Checker earliest = new EarliestContradiction(checker);
+    Verdict verdict =
+        isKeyed && part.size() > RunHistory.MAX_ON_HEAP
+            ? new BatchChecker(earliest, record.operations(), RunHistory.MAX_ON_HEAP).check(part)
+            : earliest.check(part);
     List<CheckResult> results = new ArrayList<>();
     FailedWrites.of(model, part)
         .firstRead(checker.name(), history.errors())
         .ifPresent(results::add);
     CheckedHistory checked =
-        new CheckedHistory(model, checker.name(), part, EarliestContradiction.check(checker, part));
+        new CheckedHistory(model, checker.name(), part, verdict);
     ConsistencyCheck consistency = new ConsistencyCheck(history::contactedNode);
+    if (verdict instanceof Verdict.Valid) {
+      results.add(new CheckResult.Checked(checked, Optional.empty()));
+      return results;
+    }
     LostWriteFinder finder = new LostWriteFinder(record, model);
-    List<LostWrite> lost =
-        checked.verdict() instanceof Verdict.Valid ? List.of() : finder.inHistory();
-    UnaryOperator<LostWrite> earliest = loss -> finder.atFirstRead(loss, false);
-    if (checked.verdict() instanceof Verdict.Invalid invalid) {
-      results.addAll(consistency.violations(checked, invalid, lost, earliest));
+    List<LostWrite> lost = finder.inHistory();
+    UnaryOperator<LostWrite> atFirstRead = loss -> finder.atFirstRead(loss, false);
+    if (verdict instanceof Verdict.Invalid invalid) {
+      results.addAll(consistency.violations(checked, invalid, lost, atFirstRead));
     } else {
       // A lost write needs no search, so it is proven even if the search gave up.
       lost.stream()
           .limit(1)
-          .map(earliest)
+          .map(atFirstRead)
           .forEach(write -> results.add(consistency.result(checker.name(), write)));
       results.add(new CheckResult.Checked(checked, Optional.empty()));
     }

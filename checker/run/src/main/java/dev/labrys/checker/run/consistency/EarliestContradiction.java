@@ -11,20 +11,24 @@ import java.util.Optional;
 
 /// Finds the key whose contradiction comes first. The checker stops at any contradiction, and a
 /// story about a later one would include faults that the bug does not need.
-final class EarliestContradiction {
+record EarliestContradiction(Checker checker) implements Checker {
   /// Each round is expected to halve the number of keys with an earlier contradiction.
   private static final int MAX_ROUNDS = 12;
 
-  private EarliestContradiction() {}
+  @Override
+  public String name() {
+    return checker.name();
+  }
 
   /// Returns the verdict for a history, with the earliest counterexample that the budget allows.
-  static Verdict check(Checker checker, History history) {
+  @Override
+  public Verdict check(History history) {
     Verdict verdict = checker.check(history);
     if (!(verdict instanceof Verdict.Invalid first) || !hasIndependentKeys(first)) {
       return verdict;
     }
     for (int round = 0; round < MAX_ROUNDS && verdict instanceof Verdict.Invalid found; round++) {
-      Optional<Verdict> earlier = earlier(checker, history, found.counterexample().culprit());
+      Optional<Verdict> earlier = earlier(history, found.counterexample().culprit());
       if (earlier.isEmpty()) {
         break;
       }
@@ -41,7 +45,7 @@ final class EarliestContradiction {
         && counterexample.key().equals(counterexample.culprit().key());
   }
 
-  private static Optional<Verdict> earlier(Checker checker, History history, Operation culprit) {
+  private Optional<Verdict> earlier(History history, Operation culprit) {
     int end = culprit.returnPosition();
     List<Operation> prefix =
         history.operations().stream()

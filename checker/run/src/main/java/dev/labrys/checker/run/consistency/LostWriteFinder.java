@@ -1,4 +1,6 @@
 package dev.labrys.checker.run.consistency;
+import java.util.HashMap;
+import dev.labrys.history.ListView;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
@@ -23,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,7 +42,10 @@ public final class LostWriteFinder {
   private final String model;
   private final Set<Operation> proven;
   private final List<Operation> operations;
-  private final Map<Value, List<Access>> writesByObject;
+  private final Map<Value, List<Operation>> writesByKey;
+
+  /// The key of the operations on each object. It differs from the object only for transactions.
+  private final Map<Value, Set<Value>> keysByObject = new HashMap<>();
 
   LostWriteFinder(RunRecord record, String model) {
     this(record, model, Set.of());
@@ -53,11 +57,26 @@ public final class LostWriteFinder {
     this.record = record;
     this.model = model;
     this.operations = record.history().of(model).operations();
-    this.writesByObject =
-        byObject(
-            operations.stream()
-                .filter(each -> each.mayHaveHappened() && record.history().isWrite(each)),
-            Access::isWrite);
+    List<Operation> writes =
+        ListView.filter(
+            operations, each -> each.mayHaveHappened() && record.history().isWrite(each));
+    this.writesByKey = ListView.groupBy(writes, Operation::key);
+    writes.stream()
+        .flatMap(this::steps)
+        .forEach(step ->
+            keysByObject
+                .computeIfAbsent(step.object(), _ -> new HashSet<>(1))
+                .add(step.operation().key()));
+  }
+
+  /// Returns the writes to an object that may have happened, in the order of their calls.
+  private List<Access> writesTo(Value object) {
+    return keysByObject.getOrDefault(object, Set.of()).stream()
+        .flatMap(key -> writesByKey.getOrDefault(key, List.of()).stream())
+        .sorted(Comparator.comparingInt(Operation::index))
+        .flatMap(this::steps)
+        .filter(step -> step.isWrite() && step.object().equals(object))
+        .toList();
   }
 
   /// Returns the lost writes of a run by the replica that lacks them. Those that the whole cluster
@@ -127,7 +146,7 @@ public final class LostWriteFinder {
   LostWrite atFirstRead(LostWrite loss, boolean mayBeStale) {
     Operation last = loss.read().operation();
     List<Access> later =
-        writesByObject.getOrDefault(loss.lost().object(), List.of()).stream()
+        writesTo(loss.lost().object()).stream()
             .filter(loss.lost()::precedes)
             .toList();
     return operations.stream()
@@ -184,17 +203,17 @@ public final class LostWriteFinder {
   /// Returns the writes that none of `reads` reflects, in chronological order. For registers it is
   /// reversed, because the latest write is the one that the reads should have returned.
   private Stream<LostWrite> find(String replica, Stream<Operation> reads) {
-    return byObject(reads.filter(Operation::isOk), step -> !step.isWrite()).values().stream()
+    return readsByObject(reads).values().stream()
         .flatMap(ofObject ->
             missing(ofObject).map(write -> new LostWrite(write, ofObject.getLast(), replica)))
         .sorted(REGISTERS.contains(model) ? CHRONOLOGICAL.reversed() : CHRONOLOGICAL);
   }
 
-  private Map<Value, List<Access>> byObject(
-      Stream<Operation> operations, Predicate<Access> filter) {
-    return operations
+  private Map<Value, List<Access>> readsByObject(Stream<Operation> reads) {
+    return reads
+        .filter(Operation::isOk)
         .flatMap(this::steps)
-        .filter(filter)
+        .filter(step -> !step.isWrite())
         .collect(Collectors.groupingBy(Access::object, LinkedHashMap::new, Collectors.toList()));
   }
 
@@ -211,7 +230,7 @@ public final class LostWriteFinder {
 
   /// Returns the writes that are missing from the reads of one object.
   private Stream<Access> missing(List<Access> reads) {
-    List<Access> writes = writesByObject.getOrDefault(reads.getFirst().object(), List.of());
+    List<Access> writes = writesTo(reads.getFirst().object());
     List<Access> acknowledged =
         writes.stream()
             .filter(write -> record.history().changedState(write.operation()))

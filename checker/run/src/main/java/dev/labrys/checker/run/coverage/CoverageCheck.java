@@ -1,4 +1,5 @@
 package dev.labrys.checker.run.coverage;
+import dev.labrys.history.ListView;
 import java.util.stream.Stream;
 
 import dev.labrys.checker.Status;
@@ -132,7 +133,7 @@ public final class CoverageCheck {
   /// Omits the reads that the audit repeats for each replica, which add nothing to the load.
   private List<Operation> beforeReplicaAudit(List<Operation> operations) {
     long endNanos = events.start(Entry.Phase.REPLICA_AUDIT).orElse(Long.MAX_VALUE);
-    return operations.stream().filter(operation -> operation.callTime() < endNanos).toList();
+    return ListView.filter(operations, operation -> operation.callTime() < endNanos);
   }
 
   private Optional<CheckResult> checkKinds(String model) {

@@ -1,4 +1,5 @@
 package dev.labrys.checker.run.coverage;
+import dev.labrys.history.ListView;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
@@ -49,7 +50,7 @@ final class FaultLeakDetector {
   FaultLeakDetector(RunRecord record) {
     this.record = record;
     this.nodes = record.setup().nodes();
-    this.writes = record.history().requests().stream().filter(Request::hasChangedState).toList();
+    this.writes = ListView.filter(record.history().requests(), Request::hasChangedState);
     this.polls = record.events().all(Entry.Polled.class);
     this.processChanges = record.events().all(Entry.ProcessChanged.class);
   }

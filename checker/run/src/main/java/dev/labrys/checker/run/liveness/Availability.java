@@ -1,4 +1,6 @@
 package dev.labrys.checker.run.liveness;
+import dev.labrys.history.record.Timed;
+import dev.labrys.history.ListView;
 
 import dev.labrys.history.Interval;
 import dev.labrys.history.Operation;
@@ -7,11 +9,7 @@ import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunHistory;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /// The availability of a system: its outages, and its recovery after each fault. It is reported,
@@ -21,8 +19,8 @@ public final class Availability {
 
   private final long[] successes;
 
-  /// For the start time of each successful request, the first success of any that began no earlier.
-  private final NavigableMap<Long, Long> nextSuccess = new TreeMap<>();
+  /// The successful requests, in the order of their calls.
+  private final List<Operation> served;
 
   /// The start times of the requests that the system could have served.
   private final long[] calls;
@@ -34,15 +32,11 @@ public final class Availability {
 
   private Availability(List<Operation> all, List<Operation> served, List<Operation> requests) {
     this.successes = served.stream().mapToLong(Operation::returnTime).sorted().toArray();
-    long first = RecordedFault.NEVER;
-    for (Operation success : served.reversed()) {
-      first = Math.min(first, success.returnTime());
-      nextSuccess.put(success.callTime(), first);
-    }
+    this.served = served;
     this.calls = requests.stream().mapToLong(Operation::callTime).sorted().toArray();
     this.returns = requests.stream().mapToLong(Operation::returnTime).sorted().toArray();
     List<Interval> busy =
-        merge(all.stream().filter(each -> !isPromptRejection(each)).toList(), (_, _) -> false);
+        merge(ListView.filter(all, each -> !isPromptRejection(each)), (_, _) -> false);
     long[] anySuccesses =
         all.stream().filter(Operation::isOk).mapToLong(Operation::returnTime).sorted().toArray();
     // Clients that are all blocked in reads can't send writes, but the system is still unavailable.
@@ -61,8 +55,7 @@ public final class Availability {
   private static List<Interval> merge(
       List<Operation> requests, BiPredicate<Long, Long> ignoresGap) {
     List<Interval> merged = new ArrayList<>();
-    for (Operation request :
-        requests.stream().sorted(Comparator.comparingLong(Operation::callTime)).toList()) {
+    for (Operation request : requests) {
       Interval last = merged.isEmpty() ? null : merged.getLast();
       if (last == null
           || (request.callTime() - OUTAGE_NANOS >= last.toNanos()
@@ -80,14 +73,12 @@ public final class Availability {
   public static Availability of(RunHistory history) {
     List<Operation> all = history.whole().operations();
     List<Operation> writes =
-        all.stream()
-            .filter(each -> each.isOk() ? history.changedState(each) : history.isWrite(each))
-            .toList();
+        ListView.filter(all, each -> each.isOk() ? history.changedState(each) : history.isWrite(each));
     List<Operation> counted = writes.isEmpty() ? all : writes;
     return new Availability(
         all,
-        counted.stream().filter(Operation::isOk).toList(),
-        counted.stream().filter(each -> !isPromptRejection(each)).toList());
+        ListView.filter(counted, Operation::isOk),
+        ListView.filter(counted, each -> !isPromptRejection(each)));
   }
 
   /// Returns whether an operation was legitimately and promptly rejected, such as an attempt to
@@ -128,11 +119,9 @@ public final class Availability {
   public List<Interval> outages(long from, long to) {
     List<Interval> outages = new ArrayList<>();
     long last = from;
-    for (long time : successes) {
-      if (time > from && time <= to) {
-        addOutage(last, time, outages);
-        last = time;
-      }
+    for (int i = countUpTo(successes, from); i < successes.length && successes[i] <= to; i++) {
+      addOutage(last, successes[i], outages);
+      last = successes[i];
     }
     addOutage(last, Math.max(last, to), outages);
     return outages;
@@ -156,7 +145,13 @@ public final class Availability {
   /// The success of a request that began before `time` does not count, because its reply may
   /// already have been on its way.
   public long recovery(long time) {
-    Map.Entry<Long, Long> next = nextSuccess.ceilingEntry(time);
-    return next == null ? RecordedFault.NEVER : next.getValue() - time;
+    long first = RecordedFault.NEVER;
+    for (Operation success : Timed.since(served, Operation::callTime, time)) {
+      if (success.callTime() >= first) {
+        break;
+      }
+      first = Math.min(first, success.returnTime());
+    }
+    return first == RecordedFault.NEVER ? first : first - time;
   }
 }

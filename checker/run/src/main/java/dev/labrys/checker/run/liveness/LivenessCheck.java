@@ -1,4 +1,5 @@
 package dev.labrys.checker.run.liveness;
+import dev.labrys.history.ListView;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
@@ -89,7 +90,7 @@ public final class LivenessCheck {
     this.entries = events.all();
     long endNanos = events.loadEndNanos();
     List<Request> load =
-        requests.stream().filter(each -> each.interval().fromNanos() < endNanos).toList();
+        ListView.filter(requests, each -> each.interval().fromNanos() < endNanos);
     Set<Obligation.Kind> served = EnumSet.noneOf(Obligation.Kind.class);
     for (Request request : load) {
       Obligation.Kind.of(request)

@@ -18,9 +18,9 @@ final class CommitInvariants {
   private final LogInvariants logs;
   private final MembershipInvariants memberships;
   private final CommittedLog committed;
-  private final Map<Long, Observation> applied = new HashMap<>();
-  private final Map<Long, Observation> digests = new HashMap<>();
-  private final Map<Command, Long> executions = new HashMap<>();
+  private final Map<Long, Observation> applied;
+  private final Map<Long, Observation> digests;
+  private final Map<Command, Long> executions;
 
   /// The last committed index at the time of each pending request.
   private final Map<Long, Long> requests = new HashMap<>();
@@ -51,6 +51,9 @@ final class CommitInvariants {
       CommittedLog committed,
       Waivers waivers) {
     this.waivers = waivers;
+    this.applied = EntryMaps.create(features);
+    this.digests = EntryMaps.create(features);
+    this.executions = EntryMaps.create(features);
     this.features = features;
     this.nodes = nodes;
     this.elections = elections;

@@ -1,19 +1,24 @@
 package dev.labrys.checker.run.raft;
 
 import dev.labrys.sdk.node.Event;
-import java.util.HashMap;
+import java.util.Set;
+import dev.labrys.sdk.node.Feature;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The entries that any node has considered committed.
 final class CommittedLog {
-  private final Map<Long, Event.Entry> entries = new HashMap<>();
+  private final Map<Long, Event.Entry> entries;
 
   /// The last index that was committed in each term.
   private final TreeMap<Long, Long> lastByTerm = new TreeMap<>();
 
   private long lastIndex;
+
+  CommittedLog(Set<Feature> features) {
+    this.entries = EntryMaps.create(features);
+  }
 
   long lastIndex() {
     return lastIndex;

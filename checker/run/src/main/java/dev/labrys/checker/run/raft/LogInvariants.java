@@ -22,7 +22,7 @@ final class LogInvariants {
 
   /// The first report of each entry. Every copy must have the same content and predecessor, from
   /// which Log Matching follows by induction.
-  private final Map<Position, Origin> origins = new HashMap<>();
+  private final Map<Position, Origin> origins;
 
   /// The last entry of each term that has reached a second node.
   private final Map<Long, Position> lastReplicated = new HashMap<>();
@@ -96,6 +96,7 @@ final class LogInvariants {
       CommittedLog committed,
       Waivers waivers) {
     this.waivers = waivers;
+    this.origins = EntryMaps.create(features);
     this.features = features;
     this.isOrdered = !features.contains(Feature.UNORDERED);
     this.elections = elections;

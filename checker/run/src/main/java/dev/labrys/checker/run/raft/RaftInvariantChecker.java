@@ -72,7 +72,7 @@ public final class RaftInvariantChecker implements Observer {
   public RaftInvariantChecker(
       Set<Feature> features, List<Integer> members, List<String> names, Waivers waivers) {
     this.waivers = waivers;
-    CommittedLog committed = new CommittedLog();
+    CommittedLog committed = new CommittedLog(features);
     this.features = features;
     this.nodes =
         IntStream.rangeClosed(1, names.size())

@@ -1,4 +1,5 @@
 package dev.labrys.checker.run.review;
+import dev.labrys.checker.Checkers;
 
 import dev.labrys.checker.model.Call;
 import dev.labrys.checker.model.Model;
@@ -21,6 +22,10 @@ public record LinearizableModelCheck(String checker, Model<?> model) implements 
   /// Returns whether the model is one of Labrys's own.
   public boolean isBuiltIn() {
     return Models.all().contains(model);
+  }
+
+  boolean isKeyed() {
+    return model.isKeyed() || checker.equals(Checkers.LINEARIZABLE_BY_KEY);
   }
 
   /// Returns whether the model rejects any of `operations` if they take effect in this order.

@@ -246,7 +246,7 @@ public final class Review {
     } else {
       searches.addAll(
           ConsistencyCheck.check(
-              record, model, Checkers.named(check.checker(), check.model(), budget)));
+              record, model, Checkers.named(check.checker(), check.model(), budget), check.isKeyed()));
     }
   }
 
