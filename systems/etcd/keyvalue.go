@@ -25,6 +25,8 @@ const (
 
 // A session serves one client.
 type session struct {
+	// conn ends when the client disconnects.
+	conn         context.Context
 	client       *clientv3.Client
 	hasLogin     bool
 	readsLocally bool

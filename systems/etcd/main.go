@@ -1,5 +1,5 @@
-// The gateway of etcd translates the line protocol into calls of clientv3. It keeps no data: each
-// client gets its own connection to the node, and every answer comes from there.
+// The gateway of etcd translates the line protocol into calls of clientv3. It keeps no data: every
+// answer comes from the node.
 package main
 
 import (
@@ -31,9 +31,11 @@ func main() {
 		gofail:   "http://" + *gofail,
 		learners: *learners,
 	}
+	clients := gateway.NewShared(func(ctx context.Context) *clientv3.Client { return dialer.dial(ctx, *node) })
 	log.Fatal(gateway.ListenAndServe(*listen, func(conn context.Context) gateway.Handlers {
 		s := &session{
-			client:       dialer.dial(conn, *node),
+			conn:         conn,
+			client:       clients.For(conn),
 			hasLogin:     dialer.user != "",
 			readsLocally: *reads == "local",
 			canary:       canary(*bug),

@@ -58,7 +58,7 @@ func (s *session) openWatch(_ context.Context, key string, request watchRequest)
 	if s.canary == ignoredDeletes {
 		options = append(options, clientv3.WithFilterDelete())
 	}
-	ctx, cancel := context.WithCancel(s.client.Ctx())
+	ctx, cancel := context.WithCancel(s.conn)
 	watcher := clientv3.NewWatcher(s.client)
 	context.AfterFunc(ctx, func() { watcher.Close() })
 	s.watch = &watch{request.ID, watcher, watcher.Watch(ctx, child(key, request.Name), options...), cancel}

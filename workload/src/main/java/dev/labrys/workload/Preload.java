@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /// Fills the store before the load. It writes a number to each of many registers that the load does
-/// not use, and repeats each write until it is acknowledged. Clients pad those numbers.
+/// not use, and retries each until a write is acknowledged. Clients pad those numbers.
 ///
 /// Unlike other generators, it is mutable, because it runs only once. This class is thread-safe.
 public final class Preload implements Generator {
@@ -28,9 +28,10 @@ public final class Preload implements Generator {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final int count;
-  private final Deque<Action> failed = new ArrayDeque<>();
+  private final Deque<Value> failed = new ArrayDeque<>();
   private final List<Value> written = new ArrayList<>();
   private int started;
+  private long attempts;
   private long nextRetryNanos;
 
   /// @param valueBytes the size of the values of the load
@@ -48,14 +49,19 @@ public final class Preload implements Generator {
     int pending = started - written.size();
     if (!failed.isEmpty() && context.timeNanos() >= nextRetryNanos) {
       nextRetryNanos = context.timeNanos() + RETRY_NANOS;
-      return new Act(failed.remove(), this);
+      return write(failed.remove());
     }
     if (started < count && pending < CONCURRENCY) {
       started++;
-      Value key = Value.of(KEY_PREFIX + started);
-      return new Act(new Action(WORKLOAD, "write", key, Value.of(started)), this);
+      return write(Value.of(KEY_PREFIX + started));
     }
     return isComplete() ? new Done() : new Wait(failed.isEmpty() ? NO_TIME : nextRetryNanos, this);
+  }
+
+  /// The checks rely on unique values, and those of the load are positive.
+  private Act write(Value key) {
+    attempts++;
+    return new Act(new Action(WORKLOAD, "write", key, Value.of(-attempts)), this);
   }
 
   @Override
@@ -63,7 +69,7 @@ public final class Preload implements Generator {
     if (outcome instanceof Outcome.Ok) {
       written.add(action.key());
     } else {
-      failed.add(action);
+      failed.add(action.key());
     }
     return this;
   }
