@@ -51,6 +51,20 @@ final class RoundTripTest {
   }
 
   @Test
+  void roundTripsOperationsThroughATemporaryFile() {
+    Property.forAll(
+        300,
+        (random, size) -> {
+          List<Event> journal = new RandomHistories(random).journal(size % 60);
+          HistoryBuilder spilling = new HistoryBuilder("", size % 5);
+
+          journal.forEach(spilling::add);
+
+          assertThat(spilling.build()).isEqualTo(RandomHistories.history(journal));
+        });
+  }
+
+  @Test
   void reconstructsJournalFromHistory() {
     Property.forAll(
         300,

@@ -1,4 +1,5 @@
 package dev.labrys.cluster;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -72,6 +73,18 @@ final class LinkStateTest {
     assertThat(messages.and(packets))
         .isEqualTo(packets.and(messages))
         .isEqualTo(new LinkState.Unreliable(chances, 13, 21));
+  }
+
+  @Test
+  void lowerBandwidthWinsAndKeepsOtherEffects() {
+    LinkState slow = new LinkState.Throttled(100, Optional.empty());
+    LinkState late = new LinkState.Delayed(5, 1);
+    LinkState fastButLate = late.and(new LinkState.Throttled(200, Optional.empty()));
+
+    assertThat(slow.and(fastButLate))
+        .isEqualTo(fastButLate.and(slow))
+        .isEqualTo(new LinkState.Throttled(100, Optional.of(late)));
+    assertThat(slow.and(LinkState.Blocked.HELD)).isEqualTo(LinkState.Blocked.HELD);
   }
 
   @Test

@@ -40,6 +40,8 @@ final class FaultTest {
           "timer-drift:target=one,rate=5%",
           "flap:links=leader<>follower1,period=3s",
           "latency:target=all,delay=200ms,jitter=1500us,direction=inbound",
+          "bandwidth:target=n3,rate=20mbit,direction=inbound",
+          "bandwidth:links=n1>n2,rate=1500kbit",
           "latency:links=n1>n2+n3<>n4,delay=200ms,jitter=0s",
           "lose-packets:links=n1>n2,drop=20%",
           "unreliable:target=all,drop=10%,duplicate=0%,reorder=0.5%,delay=0s..26ms,direction=outbound",

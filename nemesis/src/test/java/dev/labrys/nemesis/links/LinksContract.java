@@ -1,4 +1,5 @@
 package dev.labrys.nemesis.links;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -118,6 +119,17 @@ abstract class LinksContract {
   }
 
   @Test
+  void throttledDataArrivesLateButIntact() throws IOException {
+    TestConnection connection = connection(CLIENTS, N1);
+
+    links.set(Map.of(DirectedLink.toNode(N1), new LinkState.Throttled(500_000, Optional.empty())));
+
+    assertThat(connection.up().nanosToPass(250_000)).isGreaterThanOrEqualTo(400 * MILLI);
+    links.set(Map.of());
+    connection.up().passes();
+  }
+
+  @Test
   void delayIsDirectedRegardlessOfWhichSideConnected() throws IOException {
     TestConnection opened = connection(new Party.Member(N1), N2);
     TestConnection accepted = connection(new Party.Member(N2), N1);
@@ -132,10 +144,11 @@ abstract class LinksContract {
   void noSequenceOfStatesLosesData() throws IOException {
     TestConnection connection = connection(CLIENTS, N1);
     LinkState soon = new LinkState.Delayed(5 * MILLI, 0);
+    LinkState slow = new LinkState.Throttled(10_000, Optional.of(soon));
     LinkState later = new LinkState.Delayed(20 * MILLI, 10 * MILLI);
 
     for (LinkState linkState :
-        List.of(soon, later, LinkState.Blocked.HELD, soon, LinkState.Blocked.HELD, later, soon)) {
+        List.of(soon, later, slow, LinkState.Blocked.HELD, slow, soon, LinkState.Blocked.HELD, later, soon)) {
       links.set(Map.of(DirectedLink.toNode(N1), linkState));
       connection.up().send();
     }

@@ -1,4 +1,5 @@
 package dev.labrys.nemesis.links;
+import java.util.Random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -186,6 +187,22 @@ final class TestConnection implements AutoCloseable {
         assertThat(in.read()).isEqualTo(read & 0xFF);
         read++;
       }
+    }
+
+    /// Returns how long it takes to deliver `count` bytes, while another thread sends them.
+    long nanosToPass(int count) throws IOException {
+      byte[] bytes = new byte[count];
+      new Random(1).nextBytes(bytes);
+      long start = System.nanoTime();
+      Thread.startVirtualThread(() -> {
+        try {
+          out.write(bytes);
+        } catch (IOException _) {
+          // The reader fails.
+        }
+      });
+      assertThat(in.readNBytes(count)).isEqualTo(bytes);
+      return System.nanoTime() - start;
     }
 
     long nanosToPass() throws IOException {

@@ -53,6 +53,7 @@ final class RandomFaultsTest {
         .containsAll(
             EnumSet.complementOf(
                 EnumSet.of(
+                    FaultKind.BANDWIDTH,
                     FaultKind.COMMAND,
                     FaultKind.DELETE_POD,
                     FaultKind.UPGRADE,

@@ -1,4 +1,5 @@
 package dev.labrys.cluster.process;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -80,6 +81,21 @@ final class KernelPacketsTest {
               Await.until(
                   Duration.ofNanos(TIMEOUT_NANOS), () -> roundTrip(cluster).compareTo(delay) < 0))
           .isTrue();
+    }
+  }
+
+  @Test
+  void throttlesPacketsAndCountsTheirBytes() throws IOException {
+    try (KernelLinks links = KernelLinks.begin();
+        ProcessCluster cluster = start(links)) {
+      PingProgram.awaitHeard(cluster, N1, N2);
+      long before = cluster.receivedBytes(N2).orElseThrow();
+
+      // The headers of a packet alone take a tenth of a second.
+      cluster.network(Map.of(WAY, new LinkState.Throttled(500, Optional.empty())));
+
+      assertThat(roundTrip(cluster)).isGreaterThanOrEqualTo(Duration.ofMillis(100));
+      assertThat(cluster.receivedBytes(N2).orElseThrow()).isGreaterThan(before);
     }
   }
 

@@ -125,6 +125,15 @@ final class SuiteTest {
   }
 
   @Test
+  void huntMayBeLimitedToOneScenario() {
+    assertThat(suite(TEXT.replace("kill,", "'hunt:slow-catch-up',")).cells())
+        .flatMap(cell -> cell.mixes().getFirst().scenario().stream().map(Object::toString).toList())
+        .containsOnly("slow-catch-up");
+    assertThatThrownBy(() -> suite(TEXT.replace("kill,", "'hunt:slow',")))
+        .hasMessageContaining("unknown scenario 'slow'");
+  }
+
+  @Test
   void shardsWithDifferentCanariesHaveDifferentOrigins(@TempDir Path directory) throws IOException {
     Path system = directory.resolve("mine.yaml");
     Path file =

@@ -323,8 +323,8 @@ final class LivenessCheckTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, INVALID", "1, VALID"})
-  void aFollowerMustAdvanceWhoeverLeads(int entriesPerSecond, Status expected) {
+  @CsvSource({"0, INVALID", "1, INCONCLUSIVE", "100, VALID"})
+  void aFollowerMustKeepUpWhoeverLeads(int entriesPerSecond, Status expected) {
     until(
         12,
         () -> {

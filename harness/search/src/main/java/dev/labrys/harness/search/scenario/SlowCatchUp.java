@@ -45,9 +45,9 @@ final class SlowCatchUp {
                   "the bytes that reach the nodes of an existing cluster are not counted"),
               ScenarioRequirement.that(
                   cluster ->
-                      cluster.plan().topology().isSingleGroup()
+                      cluster.plan().topology().roles().isEmpty()
                           && SupportedWorkloads.of(cluster.plan()).contains(Preload.WORKLOAD),
-                  "it needs a single group with registers")),
+                  "it needs registers, and nodes without roles")),
           SlowCatchUp::draw,
           Scenario.Tuning.OWN_LOAD);
 
