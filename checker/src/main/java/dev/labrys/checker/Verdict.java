@@ -1,6 +1,6 @@
 package dev.labrys.checker;
-import dev.labrys.history.ListView;
 
+import dev.labrys.history.ListView;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
 import java.util.List;

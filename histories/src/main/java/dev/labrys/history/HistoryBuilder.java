@@ -1,11 +1,11 @@
 package dev.labrys.history;
-import org.jspecify.annotations.Nullable;
-import java.util.function.IntFunction;
-import java.io.UncheckedIOException;
-import java.io.IOException;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Builds a history from journal events, and rejects ill-formed journals (see [JournalRules]).
 ///

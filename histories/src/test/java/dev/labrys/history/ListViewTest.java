@@ -1,11 +1,11 @@
 package dev.labrys.history;
-import java.util.Map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,8 @@ final class ListViewTest {
   void groupsInTheOrderOfFirstOccurrence() {
     Map<Integer, List<Integer>> expected =
         numbers.stream()
-            .collect(Collectors.groupingBy(each -> each % 7, LinkedHashMap::new, Collectors.toList()));
+            .collect(
+                Collectors.groupingBy(each -> each % 7, LinkedHashMap::new, Collectors.toList()));
 
     assertThat(ListView.groupBy(numbers, each -> each % 7)).containsExactlyEntriesOf(expected);
   }

@@ -1,5 +1,4 @@
 package dev.labrys.nemesis;
-import java.util.concurrent.Future;
 
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Cluster;
@@ -34,6 +33,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -467,9 +467,9 @@ public final class Nemesis {
     clock.holdWhile(() -> !isOver && condition.getAsBoolean());
   }
 
-  /// Stops the time of the plan until `end` is done. Its faults stay in force.
-  public void suspendUntil(Future<?> end) {
-    clock.suspendUntil(end);
+  /// Keeps the time of the plan at 0 until `end` is done, so that only its first faults begin.
+  public void startClockAfter(Future<?> end) {
+    clock.startAfter(end);
   }
 
   /// Returns the time for which the plan was held, or spent on upgrades and downgrades. This method

@@ -1,8 +1,9 @@
 package dev.labrys.nemesis;
-import java.util.concurrent.Future;
 
 import dev.labrys.cluster.time.Timeline;
 import dev.labrys.nemesis.plan.Plan;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 
 /// The time of a plan, which stands still while the plan is held. Except for [#heldNanos], methods
@@ -12,6 +13,7 @@ final class PlanClock {
 
   private final Timeline timeline;
   private BooleanSupplier isHeld = () -> false;
+  private Future<?> start = CompletableFuture.completedFuture(true);
   private volatile long heldNanos;
 
   PlanClock(Timeline timeline) {
@@ -23,17 +25,13 @@ final class PlanClock {
     isHeld = condition;
   }
 
-  /// Stops the clock from now until `end` is done.
-  void suspendUntil(Future<?> end) {
-    long sinceNanos = timeline.nowNanos();
-    timeline.at(
-        sinceNanos + STEP_NANOS,
-        () -> {
-          heldNanos = heldNanos + timeline.nowNanos() - sinceNanos;
-          if (!end.isDone()) {
-            suspendUntil(end);
-          }
-        });
+  /// Keeps the clock at 0 until `end` is done. The tasks of that time run nevertheless.
+  void startAfter(Future<?> end) {
+    start = end;
+    heldNanos = Math.max(heldNanos, timeline.nowNanos());
+    if (!end.isDone()) {
+      timeline.at(timeline.nowNanos() + STEP_NANOS, () -> startAfter(end));
+    }
   }
 
   long heldNanos() {
@@ -55,7 +53,9 @@ final class PlanClock {
     timeline.at(
         toTimeline(nanos),
         () -> {
-          if (heldNanos == heldBefore && (isHeld.getAsBoolean() || mustWait.getAsBoolean())) {
+          boolean isEarly = nanos > 0 && !start.isDone();
+          if (heldNanos == heldBefore
+              && (isEarly || isHeld.getAsBoolean() || mustWait.getAsBoolean())) {
             heldNanos = heldBefore + STEP_NANOS;
           }
           if (heldNanos == heldBefore) {

@@ -1,5 +1,4 @@
 package dev.labrys.cluster;
-import java.util.OptionalLong;
 
 import dev.labrys.cluster.time.Timeline;
 import dev.labrys.cluster.watch.NodeLog;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;

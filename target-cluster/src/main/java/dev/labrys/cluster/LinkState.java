@@ -1,9 +1,9 @@
 package dev.labrys.cluster;
-import java.util.stream.Stream;
-import java.util.OptionalLong;
-import java.util.Optional;
 
 import dev.labrys.cluster.config.Durations;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /// The effect of a [DirectedLink] on the bytes sent over it.
 
@@ -118,8 +118,8 @@ public sealed interface LinkState {
   }
 
   /// Returns the combined effect of this state and `other`: a blocked link stays blocked, delays
-  /// add up, and the higher probability and the lower bandwidth win. Message loss takes precedence over packet loss,
-  /// because a proxy that drops messages does not see packets.
+  /// add up, and the higher probability and the lower bandwidth win. Message loss takes precedence
+  /// over packet loss, because a proxy that drops messages does not see packets.
   default LinkState and(LinkState other) {
     return switch (this) {
       case Blocked blocked -> blocked;

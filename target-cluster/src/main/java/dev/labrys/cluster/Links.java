@@ -1,9 +1,9 @@
 package dev.labrys.cluster;
-import java.util.OptionalLong;
 
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 

@@ -1,5 +1,4 @@
 package dev.labrys.workload;
-import java.util.ArrayList;
 
 import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.run.review.Check;
@@ -9,6 +8,7 @@ import dev.labrys.cluster.Action;
 import dev.labrys.cluster.SupportedOperations;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.Setup;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

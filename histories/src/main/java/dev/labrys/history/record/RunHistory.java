@@ -1,10 +1,10 @@
 package dev.labrys.history.record;
-import dev.labrys.history.ListView;
 
 import dev.labrys.history.Event;
 import dev.labrys.history.History;
 import dev.labrys.history.HistoryBuilder;
 import dev.labrys.history.Interval;
+import dev.labrys.history.ListView;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
 import java.util.ArrayList;
@@ -150,8 +150,7 @@ public record RunHistory(
             text(invoked.extras(), ACCESS)
                 .map(Access::valueOf)
                 .orElseGet(() -> Access.implied(invoked.function(), invoked.input())));
-        routes.add(
-            route(text(invoked.extras(), NODE).orElse(""), "", FailureReason.UNSPECIFIED));
+        routes.add(route(text(invoked.extras(), NODE).orElse(""), "", FailureReason.UNSPECIFIED));
       } else if (event instanceof Event.Completed completed) {
         Map<Value, Value> extras = completed.extras().entries();
         int index = lastOperationByProcess.getOrDefault(completed.process(), -1);
@@ -180,15 +179,16 @@ public record RunHistory(
     }
 
     private Route route(String assignedNode, String lastNode, FailureReason reason) {
-      return distinctRoutes.computeIfAbsent(new Route(assignedNode, lastNode, reason), same -> same);
+      return distinctRoutes.computeIfAbsent(
+          new Route(assignedNode, lastNode, reason), same -> same);
     }
 
     RunHistory build() {
       History whole = builder.build();
       Map<String, History> parts = new TreeMap<>();
       ListView.groupBy(whole.operations(), each -> models.get(each.index()))
-          .forEach(
-              (model, operations) -> parts.put(model, new History(operations, whole.annotations())));
+          .forEach((model, operations) ->
+              parts.put(model, new History(operations, whole.annotations())));
       return new RunHistory(whole, parts, models, routes, accesses, errors, malformed);
     }
   }

@@ -149,7 +149,8 @@ public enum FaultKind {
                       fault.get(FaultOption.SPEED).bytesPerSecond(), Optional.empty())))
           .phrases(fault ->
               new Phrases(
-                  "%s are limited to %s/s".formatted(FaultPhrases.messages(fault), fault.get(FaultOption.SPEED)),
+                  "%s are limited to %s/s"
+                      .formatted(FaultPhrases.messages(fault), fault.get(FaultOption.SPEED)),
                   FaultPhrases.messages(fault) + " have their full speed again"))),
   UNRELIABLE(
       define("Drops, duplicates, reorders and delays individual messages that the target sends")

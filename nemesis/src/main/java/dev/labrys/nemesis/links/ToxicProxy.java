@@ -1,5 +1,4 @@
 package dev.labrys.nemesis.links;
-import eu.rekawek.toxiproxy.model.toxic.Bandwidth;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.LinkState;
@@ -8,6 +7,7 @@ import dev.labrys.cluster.host.TryAll;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import eu.rekawek.toxiproxy.model.ToxicList;
+import eu.rekawek.toxiproxy.model.toxic.Bandwidth;
 import eu.rekawek.toxiproxy.model.toxic.Latency;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// A proxy on Shopify's Toxiproxy. Its toxics are created before the first connection and never
-/// removed. Each direction has a `bandwidth` toxic, which limits each connection by itself, and then a
-/// `latency` toxic. A cut is a latency that outlasts any run.
+/// removed. Each direction has a `bandwidth` toxic, which limits each connection by itself, and
+/// then a `latency` toxic. A cut is a latency that outlasts any run.
 ///
 /// No other toxic holds data back in every version: `timeout` drops bytes from the middle of a
 /// connection, which a real network never does, and so does the removal of a toxic whose receiver

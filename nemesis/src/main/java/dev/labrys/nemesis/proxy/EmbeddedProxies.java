@@ -1,6 +1,4 @@
 package dev.labrys.nemesis.proxy;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.OptionalLong;
 
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.DirectedLink;
@@ -20,7 +18,9 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

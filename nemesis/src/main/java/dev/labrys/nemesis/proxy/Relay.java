@@ -1,5 +1,4 @@
 package dev.labrys.nemesis.proxy;
-import java.util.OptionalLong;
 
 import dev.labrys.cluster.LinkState;
 import io.netty.buffer.ByteBuf;
@@ -14,6 +13,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +53,12 @@ final class Relay {
   private @Nullable Future<?> timer;
   private boolean hasEnded;
 
-  Relay(EventLoop loop, Optional<FrameScanner> scanner, RandomGenerator random, LinkMeter meter, Runnable onData) {
+  Relay(
+      EventLoop loop,
+      Optional<FrameScanner> scanner,
+      RandomGenerator random,
+      LinkMeter meter,
+      Runnable onData) {
     this.meter = meter;
     this.loop = loop;
     this.scanner = scanner.orElse(null);
@@ -197,7 +202,8 @@ final class Relay {
     }
     boolean isBusy = lastReadNanos - now > 0;
     from.config()
-        .setAutoRead(!isCut && !isBusy && to.isWritable() && transit.bytes() < MAX_BYTES_IN_TRANSIT);
+        .setAutoRead(
+            !isCut && !isBusy && to.isWritable() && transit.bytes() < MAX_BYTES_IN_TRANSIT);
     long wait = isBusy ? lastReadNanos - now : Long.MAX_VALUE;
     if (frame != null) {
       wait = Math.min(wait, INCOMPLETE_TIMEOUT_NANOS);

@@ -1,5 +1,4 @@
 package dev.labrys.nemesis.links;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -148,7 +148,16 @@ abstract class LinksContract {
     LinkState later = new LinkState.Delayed(20 * MILLI, 10 * MILLI);
 
     for (LinkState linkState :
-        List.of(soon, later, slow, LinkState.Blocked.HELD, slow, soon, LinkState.Blocked.HELD, later, soon)) {
+        List.of(
+            soon,
+            later,
+            slow,
+            LinkState.Blocked.HELD,
+            slow,
+            soon,
+            LinkState.Blocked.HELD,
+            later,
+            soon)) {
       links.set(Map.of(DirectedLink.toNode(N1), linkState));
       connection.up().send();
     }

@@ -1,5 +1,4 @@
 package dev.labrys.nemesis.links;
-import java.util.Random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// The two ends of a proxied connection.

@@ -1,5 +1,4 @@
 package dev.labrys.cluster.existing;
-import java.util.OptionalLong;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
@@ -34,6 +33,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -113,7 +113,9 @@ final class KeyValueMapping {
     return switch (value) {
       case Datum.Int(long number) -> Long.toString(number);
       // Padding consists of safe characters, and must keep its size.
-      case Datum.Text padded when PaddingClient.isPadded(padded.text()) && !UNSAFE.matcher(padded.text()).find() -> padded.text();
+      case Datum.Text padded
+          when PaddingClient.isPadded(padded.text()) && !UNSAFE.matcher(padded.text()).find() ->
+          padded.text();
       case Datum.Text(Bytes utf8) ->
           TEXT_PREFIX + Base64.getEncoder().encodeToString(utf8.toArray());
       case Datum.Nothing _ ->

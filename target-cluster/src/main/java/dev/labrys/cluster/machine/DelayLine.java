@@ -1,5 +1,4 @@
 package dev.labrys.cluster.machine;
-import java.util.concurrent.TimeUnit;
 
 import dev.labrys.cluster.Bridge;
 import java.io.IOException;
@@ -11,11 +10,13 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Delays and throttles packets on a bridge: it sends copies of them later, while a [PacketFilter] drops the
-/// originals. Unlike netem, which many kernels lack, this survives the restart of a container.
+/// Delays and throttles packets on a bridge: it sends copies of them later, while a [PacketFilter]
+/// drops the originals. Unlike netem, which many kernels lack, this survives the restart of a
+/// container.
 final class DelayLine implements AutoCloseable {
   /// The maximum total size of the delayed packets. Further packets are dropped, as by a router
   /// whose buffer is full.

@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 /// cable, and works for any program.
 ///
 /// Each node needs its own IP address. Nodes on a local bridge share one [PacketFilter], and a
-/// [DelayLine] delays and throttles them. Otherwise, the host of each node filters what it receives, and delays
-/// what it sends with netem.
+/// [DelayLine] delays and throttles them. Otherwise, the host of each node filters what it
+/// receives, and delays what it sends with netem.
 ///
 /// A connection whose packets are dropped survives, and its data arrives after the cut, when TCP
 /// retransmits. TCP needs acknowledgements, so both directions of a link are always cut together.
@@ -204,7 +204,9 @@ public final class KernelLinks implements Links {
   public synchronized void set(Map<DirectedLink, LinkState> desired) throws IOException {
     desired.forEach((link, state) -> {
       capabilities.require(
-          state.unthrottled().orElse(state) instanceof LinkState.Unreliable ? Capability.DROP_MESSAGES : Capability.CUT_LINKS);
+          state.unthrottled().orElse(state) instanceof LinkState.Unreliable
+              ? Capability.DROP_MESSAGES
+              : Capability.CUT_LINKS);
       if (state == LinkState.Blocked.HELD
           && !state.equals(desired.get(new DirectedLink(link.to(), link.from())))) {
         throw new UnsupportedOperationException(ONE_WAY_REASON);

@@ -102,8 +102,7 @@ final class PacketFilter {
   ///   same order; empty if none is delayed
   /// @return the links that carried packets under the previous rules, in the form `n1>n2`
   /// @throws IOException if that fails, or another program has removed the previous rules
-  synchronized Set<String> replace(
-      List<Rule> rules, SequencedMap<String, Optional<Shaping>> delays)
+  synchronized Set<String> replace(List<Rule> rules, SequencedMap<String, Optional<Shaping>> delays)
       throws IOException {
     boolean hadRules = !applied.isEmpty();
     List<String> arguments =
@@ -146,8 +145,7 @@ final class PacketFilter {
                 .toList());
   }
 
-  private List<String> arguments(
-      List<Rule> rules, SequencedMap<String, Optional<Shaping>> delays) {
+  private List<String> arguments(List<Rule> rules, SequencedMap<String, Optional<Shaping>> delays) {
     List<String> arguments = new ArrayList<>(List.of(chains(rules)));
     delays.forEach((peer, delay) -> {
       Shaping shaping = delay.orElse(Shaping.NONE);

@@ -44,7 +44,7 @@ final class CommandReferenceTest {
                 .map(OptionSpec::longestName)
                 .distinct())
         .as("the visible options; see 'Adding a setting' in CONTRIBUTING.md")
-        .hasSizeLessThanOrEqualTo(54);
+        .hasSizeLessThanOrEqualTo(56);
   }
 
   @Test

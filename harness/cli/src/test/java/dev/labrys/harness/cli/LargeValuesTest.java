@@ -1,8 +1,8 @@
 package dev.labrys.harness.cli;
-import dev.labrys.harness.cli.terminal.CommandLineResult;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.labrys.harness.cli.terminal.CommandLineResult;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.store.RunStore;
 import dev.labrys.history.Operation;

@@ -1,11 +1,11 @@
 package dev.labrys.harness.engine;
-import java.util.Optional;
 
 import dev.labrys.checker.run.review.LinearizableModelCheck;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.workload.WorkloadPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The memory and the disk space that a run needs if its cluster keeps up with the load. A long run
 /// should not find out at its end that it lacks them.
@@ -13,7 +13,8 @@ record CapacityEstimate(long operations, long heapBytes, long diskBytes) {
   /// The rate that is assumed for a load without a limit.
   private static final int UNLIMITED_RATE = 5_000;
 
-  // For each operation. Linearizability is checked in batches, but other checks hold all operations.
+  // For each operation. Linearizability is checked in batches, but other checks hold all
+  // operations.
   private static final int HEAP_BYTES_IN_BATCHES = 120;
   private static final int HEAP_BYTES_AT_ONCE = 600;
   private static final int DISK_BYTES = 500;

@@ -1,5 +1,4 @@
 package dev.labrys.harness.engine;
-import dev.labrys.harness.engine.spec.Experiment;
 
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.excuse.HostStalls;
@@ -8,6 +7,7 @@ import dev.labrys.checker.run.liveness.LivenessWatch;
 import dev.labrys.checker.run.liveness.Obligation;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.time.Timeline;
+import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Request;
 import dev.labrys.history.record.RunEvents;

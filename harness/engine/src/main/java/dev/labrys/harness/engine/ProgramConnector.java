@@ -1,15 +1,14 @@
 package dev.labrys.harness.engine;
-import dev.labrys.cluster.keyvalue.PaddingClient;
-import dev.labrys.workload.Preload;
-import dev.labrys.cluster.Action;
 
 import dev.labrys.checker.run.liveness.LivenessCheck;
+import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Party;
 import dev.labrys.cluster.Program;
+import dev.labrys.cluster.keyvalue.PaddingClient;
 import dev.labrys.cluster.time.Timeline;
 import dev.labrys.harness.engine.audit.Connector;
 import dev.labrys.harness.engine.spec.Experiment;
@@ -18,6 +17,7 @@ import dev.labrys.simulator.server.Fibers;
 import dev.labrys.workload.AdaptiveTimeout;
 import dev.labrys.workload.ClientPool;
 import dev.labrys.workload.OperationRecorder;
+import dev.labrys.workload.Preload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -30,7 +30,12 @@ import java.util.Optional;
 /// @param maxTimeout the limit up to which that grows if replies are slow
 /// @param valueSize the bytes to which the values of the load are padded; 0 if they are not
 public record ProgramConnector(
-    Program program, Cluster cluster, Duration timeout, Duration maxTimeout, int valueSize, Timeline timeline)
+    Program program,
+    Cluster cluster,
+    Duration timeout,
+    Duration maxTimeout,
+    int valueSize,
+    Timeline timeline)
     implements Connector {
   ProgramConnector(Program program, Cluster cluster, Experiment experiment, Timeline timeline) {
     this(

@@ -1,6 +1,4 @@
 package dev.labrys.harness.engine;
-import dev.labrys.cluster.keyvalue.PaddingClient;
-import java.util.ArrayList;
 
 import dev.labrys.checker.SearchBudget;
 import dev.labrys.cluster.Action;
@@ -9,6 +7,7 @@ import dev.labrys.cluster.NodeId;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
+import dev.labrys.cluster.keyvalue.PaddingClient;
 import dev.labrys.cluster.time.Timeline;
 import dev.labrys.harness.engine.audit.Audit;
 import dev.labrys.harness.engine.audit.Connector;
@@ -36,6 +35,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +53,8 @@ import java.util.stream.IntStream;
 /// 1. It saves the experiment, so that the run can be replayed even if the runner is killed.
 /// 2. [RealRun] or [SimulatedRun] starts the cluster, opens the record, and calls [Phases#run] with
 ///    a real or a virtual clock. Afterward it removes the cluster, however the phases have ended.
-/// 3. Clients write the preload, if any, and then perform the workload while the nemesis plays its plan.
+/// 3. Clients write the preload, if any, and then perform the workload while the nemesis plays its
+///    plan.
 /// 4. The faults are healed, except the permanent ones. The clients continue through a quiet
 ///    period, in which the cluster must recover.
 /// 5. The remaining faults are healed, the clients stop, and the [Audit] reads all data back. A
@@ -413,7 +414,8 @@ public final class Run {
           && context.workload().emulations(experiment.cluster().operations()).isEmpty()) {
         recorder.record(
             new Entry.Remark(
-                "no value was padded, because the workload '%s' has no registers".formatted(workload)));
+                "no value was padded, because the workload '%s' has no registers"
+                    .formatted(workload)));
       }
       if (experiment
               .cluster()
@@ -434,15 +436,19 @@ public final class Run {
     private void load(FaultPlan faults, ClientPool clients)
         throws IOException, InterruptedException {
       Plan plan = faults.plan();
-      boolean isPreloaded = experiment.load().preload() > 0;
-      if (!isPreloaded) {
+      boolean hasPreload = experiment.load().preload() > 0;
+      CompletableFuture<Void> preloaded = new CompletableFuture<>();
+      if (hasPreload) {
+        timeline.at(0, () -> nemesis.startClockAfter(preloaded));
+      } else {
         recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
       }
       monitor.start();
       recordDemands(faults);
       timeline.at(0, () -> nemesis.play(plan, seed, progress::completed, this::onPlanFinished));
-      if (isPreloaded) {
+      if (hasPreload) {
         preload(clients);
+        preloaded.complete(null);
         recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
       }
       probe.attachTo(clients);
@@ -496,10 +502,10 @@ public final class Run {
     /// Writes the preload while the plan stands still at its start. A node that the first faults of
     /// the plan take away therefore misses that data.
     private void preload(ClientPool clients) throws InterruptedException {
-      CompletableFuture<Void> done = new CompletableFuture<>();
       CompletableFuture<Void> faulted = new CompletableFuture<>();
-      timeline.at(0, () -> nemesis.suspendUntil(done));
-      timeline.at(timeline.nowNanos() + STEP_NANOS, () -> nemesis.whenSettled(() -> faulted.complete(null)));
+      timeline.at(
+          timeline.nowNanos() + STEP_NANOS,
+          () -> nemesis.whenSettled(() -> faulted.complete(null)));
       await(() -> faulted.isDone() || context.isStopped());
       CompletableFuture<Void> writes = preloading.start(clients);
       await(() -> {
@@ -509,7 +515,6 @@ public final class Run {
       clients.stop();
       finish(writes);
       recorder.record(preloading.result());
-      done.complete(null);
       progress.step("testing");
     }
 

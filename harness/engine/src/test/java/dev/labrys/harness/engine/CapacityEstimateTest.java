@@ -1,10 +1,10 @@
 package dev.labrys.harness.engine;
-import org.assertj.core.api.InstanceOfAssertFactories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.harness.engine.spec.Experiment;
 import java.time.Duration;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
 final class CapacityEstimateTest {
@@ -29,7 +29,10 @@ final class CapacityEstimateTest {
 
   private static CapacityEstimate eightHoursOf(String workload) {
     Experiment experiment =
-        Samples.simulated(workload, "none", 1).toBuilder().rate(1_000).time(Duration.ofHours(8)).build();
+        Samples.simulated(workload, "none", 1).toBuilder()
+            .rate(1_000)
+            .time(Duration.ofHours(8))
+            .build();
     return CapacityEstimate.of(experiment, experiment.workload());
   }
 }

@@ -1,5 +1,4 @@
 package dev.labrys.harness.report;
-import dev.labrys.history.ListView;
 
 import dev.labrys.checker.Verdict;
 import dev.labrys.checker.result.CheckResult;
@@ -10,6 +9,7 @@ import dev.labrys.harness.report.RunReport.NodeHealth;
 import dev.labrys.harness.report.RunReport.NodeReport;
 import dev.labrys.harness.report.RunReport.StateInterval;
 import dev.labrys.history.Interval;
+import dev.labrys.history.ListView;
 import dev.labrys.history.Operation;
 import java.util.List;
 import java.util.Locale;
@@ -130,7 +130,8 @@ final class ChartData {
     text("name", node.name());
     arrays.values("intervals", limit(node.states()), this::state);
     arrays.objects(
-        "versions", limit(node.versions()),
+        "versions",
+        limit(node.versions()),
         version -> {
           text("name", version.name());
           time("from", version.fromNanos());
@@ -216,7 +217,8 @@ final class ChartData {
 
   private void intervals(String name, List<Interval> intervals) {
     arrays.values(
-        name, limit(intervals),
+        name,
+        limit(intervals),
         each -> tuple(clock.clamp(each.fromNanos()), clock.clamp(each.toNanos())));
   }
 

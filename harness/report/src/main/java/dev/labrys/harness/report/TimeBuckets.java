@@ -1,8 +1,8 @@
 package dev.labrys.harness.report;
-import java.util.stream.LongStream;
 
 import dev.labrys.history.Operation;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Divides a run into equal time buckets whose length is a round number.

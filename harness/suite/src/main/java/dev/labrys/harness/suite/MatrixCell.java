@@ -1,6 +1,4 @@
 package dev.labrys.harness.suite;
-import dev.labrys.harness.search.scenario.Scenarios;
-import dev.labrys.harness.search.scenario.Scenario;
 
 import dev.labrys.harness.engine.Drivers;
 import dev.labrys.harness.engine.spec.ClusterPlan;
@@ -8,6 +6,8 @@ import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.ExperimentBuilder;
 import dev.labrys.harness.search.campaign.CampaignGoal;
 import dev.labrys.harness.search.campaign.GrayFailureSurvival;
+import dev.labrys.harness.search.scenario.Scenario;
+import dev.labrys.harness.search.scenario.Scenarios;
 import dev.labrys.harness.suite.results.Part;
 import dev.labrys.harness.systemfile.ControlExperiment;
 import dev.labrys.harness.systemfile.settings.TestSettings;

@@ -1,9 +1,9 @@
 package dev.labrys.harness.suite;
-import dev.labrys.cluster.config.ByteSize;
 
 import dev.labrys.checker.run.Symptom;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.Settings;
+import dev.labrys.cluster.config.ByteSize;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.cluster.config.TextFiles;

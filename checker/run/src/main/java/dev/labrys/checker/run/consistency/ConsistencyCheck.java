@@ -48,8 +48,7 @@ public final class ConsistencyCheck {
     FailedWrites.of(model, part)
         .firstRead(checker.name(), history.errors())
         .ifPresent(results::add);
-    CheckedHistory checked =
-        new CheckedHistory(model, checker.name(), part, verdict);
+    CheckedHistory checked = new CheckedHistory(model, checker.name(), part, verdict);
     ConsistencyCheck consistency = new ConsistencyCheck(history::contactedNode);
     if (verdict instanceof Verdict.Valid) {
       results.add(new CheckResult.Checked(checked, Optional.empty()));

@@ -1,10 +1,9 @@
 package dev.labrys.checker.run.consistency;
-import java.util.HashMap;
-import dev.labrys.history.ListView;
 
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.consistency.LostWrite.Access;
+import dev.labrys.history.ListView;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
@@ -17,6 +16,7 @@ import dev.labrys.history.record.Timed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -146,9 +146,7 @@ public final class LostWriteFinder {
   LostWrite atFirstRead(LostWrite loss, boolean mayBeStale) {
     Operation last = loss.read().operation();
     List<Access> later =
-        writesTo(loss.lost().object()).stream()
-            .filter(loss.lost()::precedes)
-            .toList();
+        writesTo(loss.lost().object()).stream().filter(loss.lost()::precedes).toList();
     return operations.stream()
         .filter(each ->
             each.isOk() && loss.replica().isEmpty() && each.function().equals(last.function()))

@@ -1,10 +1,9 @@
 package dev.labrys.checker.run.coverage;
-import dev.labrys.history.ListView;
-import java.util.stream.Stream;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.history.History;
+import dev.labrys.history.ListView;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Value;
 import dev.labrys.history.record.Entry;
@@ -22,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Checks whether a run exercised the system enough to reveal a bug. If not, it is vacuous.
 public final class CoverageCheck {

@@ -1,10 +1,10 @@
 package dev.labrys.checker.run.coverage;
-import dev.labrys.history.ListView;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.run.liveness.ClusterHealth;
 import dev.labrys.history.Interval;
+import dev.labrys.history.ListView;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Guarantee;

@@ -1,13 +1,13 @@
 package dev.labrys.checker.run.liveness;
-import dev.labrys.history.record.Timed;
-import dev.labrys.history.ListView;
 
 import dev.labrys.history.Interval;
+import dev.labrys.history.ListView;
 import dev.labrys.history.Operation;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunHistory;
+import dev.labrys.history.record.Timed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -73,7 +73,8 @@ public final class Availability {
   public static Availability of(RunHistory history) {
     List<Operation> all = history.whole().operations();
     List<Operation> writes =
-        ListView.filter(all, each -> each.isOk() ? history.changedState(each) : history.isWrite(each));
+        ListView.filter(
+            all, each -> each.isOk() ? history.changedState(each) : history.isWrite(each));
     List<Operation> counted = writes.isEmpty() ? all : writes;
     return new Availability(
         all,

@@ -1,5 +1,4 @@
 package dev.labrys.checker.run.liveness;
-import dev.labrys.history.ListView;
 
 import dev.labrys.checker.Status;
 import dev.labrys.checker.result.CheckResult;
@@ -8,6 +7,7 @@ import dev.labrys.checker.run.crash.CrashCheck;
 import dev.labrys.checker.run.excuse.FailureExcuses;
 import dev.labrys.checker.run.excuse.HostStalls;
 import dev.labrys.history.Interval;
+import dev.labrys.history.ListView;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.Request;
@@ -27,7 +27,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -78,6 +80,9 @@ public final class LivenessCheck {
 
   private final List<CheckResult> undecided = new ArrayList<>();
 
+  /// The nodes without an index that have received much data, and have not been needed since.
+  private final SortedSet<String> unverifiedReceivers = new TreeSet<>();
+
   private LivenessCheck(RunRecord record) {
     this.record = record;
     this.events = record.events();
@@ -89,8 +94,7 @@ public final class LivenessCheck {
         requests.stream().filter(each -> each.interval().nanos() >= boundNanos).toList();
     this.entries = events.all();
     long endNanos = events.loadEndNanos();
-    List<Request> load =
-        ListView.filter(requests, each -> each.interval().fromNanos() < endNanos);
+    List<Request> load = ListView.filter(requests, each -> each.interval().fromNanos() < endNanos);
     Set<Obligation.Kind> served = EnumSet.noneOf(Obligation.Kind.class);
     for (Request request : load) {
       Obligation.Kind.of(request)
@@ -145,6 +149,13 @@ public final class LivenessCheck {
               + " when the load ended");
     } else if (last.get().nanos() < boundNanos) {
       judge(last.get());
+    }
+    if (!unverifiedReceivers.isEmpty()) {
+      undecide(
+          Status.VACUOUS,
+          "catching up not tested",
+          "%s reports no index, so it is not known whether it caught up over its slow link: kill other nodes until the majority needs it"
+              .formatted(unverifiedReceivers.getFirst()));
     }
     // Unless the cluster has recovered, a request without an answer may be a mere symptom.
     if (violations.isEmpty()
@@ -222,17 +233,21 @@ public final class LivenessCheck {
       }
       return;
     }
-    // The run keeps a window open for a replica that has been behind for one bound.
-    for (Obligation replica : ledger.behindSince(window.toNanos() - 2 * boundNanos)) {
+    // The run keeps a window open for whatever has been waiting for one bound.
+    for (Obligation waiting : ledger.postponedSince(window.toNanos() - 2 * boundNanos)) {
       undecided.add(
           CheckResult.StatusOnly.anomaly(
               CHECKER,
               "replica still behind",
-              "%s by %s, %s; that proves no violation, because it has not exceeded a budget of bytes for a bound"
+              "%s by %s, %s; a replica was still catching up, within its budget of bytes"
                   .formatted(
-                      replica.describeFailure(),
+                      waiting.describeFailure(),
                       Timed.seconds(window.toNanos()),
                       window.describe())));
+    }
+    unverifiedReceivers.addAll(ledger.receiversWithoutIndex());
+    if (window.core().size() == record.setup().nodes().size() / 2 + 1) {
+      unverifiedReceivers.removeAll(window.core());
     }
   }
 

@@ -131,17 +131,18 @@ public final class LivenessWatch {
   /// Returns whether something has been failing or catching up since before `nanos`, and no
   /// violation is proven yet.
   public boolean isUndecided(long nanos) {
-    return violated.isEmpty() && (debts(nanos).findAny().isPresent() || !behind(nanos).isEmpty());
+    return violated.isEmpty()
+        && (debts(nanos).findAny().isPresent() || !postponed(nanos).isEmpty());
   }
 
-  /// Returns whether a replica has been behind for a bound, but has made progress during it.
+  /// Returns whether something has been waiting for a bound, for a replica that is not stuck.
   public boolean isCatchingUp() {
     Set<String> stuck = lagging(nowNanos - boundNanos);
-    return behind(nowNanos - boundNanos).stream().anyMatch(each -> !stuck.contains(each.node()));
+    return postponed(nowNanos - boundNanos).stream().anyMatch(each -> !stuck.contains(each.node()));
   }
 
-  private List<Obligation> behind(long sinceNanos) {
-    return ledger.map(current -> current.behindSince(sinceNanos)).orElse(List.of());
+  private List<Obligation> postponed(long sinceNanos) {
+    return ledger.map(current -> current.postponedSince(sinceNanos)).orElse(List.of());
   }
 
   /// Returns whether a proven outage is still going on and has lasted for less than two bounds, so

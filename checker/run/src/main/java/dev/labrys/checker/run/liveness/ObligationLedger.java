@@ -1,5 +1,4 @@
 package dev.labrys.checker.run.liveness;
-import dev.labrys.history.record.Guarantee;
 
 import dev.labrys.checker.run.crash.CrashCheck;
 import dev.labrys.checker.run.liveness.Obligation.Kind;
@@ -8,6 +7,7 @@ import dev.labrys.history.Outcome;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.FailureReason;
 import dev.labrys.history.record.Groups;
+import dev.labrys.history.record.Guarantee;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.Request;
@@ -54,8 +54,10 @@ final class ObligationLedger {
   private final Predicate<String> isJudged;
   private final Transfers transfers;
 
-  /// Since when each replica has not been seen to have caught up.
-  private final Map<Obligation, Long> behindSince = new LinkedHashMap<>();
+  /// Since when each obligation has been put off, because a replica is catching up.
+  private final Map<Obligation, Long> postponed = new LinkedHashMap<>();
+
+  private final Set<String> receiversWithoutIndex = new HashSet<>();
 
   /// The indexes of one node.
   private static final class Replica {
@@ -125,12 +127,18 @@ final class ObligationLedger {
         .toList();
   }
 
-  /// Returns the obligations of the replicas that have been catching up since `nanos` or earlier.
-  List<Obligation> behindSince(long nanos) {
-    return behindSince.entrySet().stream()
-        .filter(replica -> replica.getValue() <= nanos)
+  /// Returns the obligations that have been waiting for a replica since `nanos` or earlier.
+  List<Obligation> postponedSince(long nanos) {
+    return postponed.entrySet().stream()
+        .filter(obligation -> obligation.getValue() <= nanos)
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  /// Returns the nodes that have kept a limited link busy, but have no index that would show
+  /// whether they have caught up.
+  Set<String> receiversWithoutIndex() {
+    return receiversWithoutIndex;
   }
 
   /// Returns the last request that has failed at an obligation.
@@ -245,7 +253,13 @@ final class ObligationLedger {
     if (request.isOk() && time.toNanos() >= window.fromNanos()) {
       firstSuccesses.putIfAbsent(obligation.kind(), time.toNanos());
     }
-    if (isMet || awaitsTransfer(obligation, time.toNanos())) {
+    boolean isExcused = !isMet && awaitsTransfer(obligation, time.toNanos());
+    if (isMet) {
+      postponed.remove(obligation);
+    } else if (isExcused && obligation.equals(Obligation.of(Kind.WRITE))) {
+      postponed.putIfAbsent(obligation, time.toNanos());
+    }
+    if (isMet || isExcused) {
       failedRequests.remove(obligation);
       succeed(obligation, time.fromNanos(), time.toNanos());
     } else {
@@ -405,7 +419,10 @@ final class ObligationLedger {
     void onPoll(long nanos, Entry.Polled poll) {
       String node = poll.node();
       if (poll.status().isEmpty() && isMain() && !events.hasReportedStatus(node)) {
-        attemptWithoutIndex(node, nanos);
+        // A node that reports only its groups has an index in those.
+        if (!events.groups().hasReported(node)) {
+          onPollWithoutIndex(node, nanos);
+        }
         return;
       }
       if (poll.status().isEmpty()) {
@@ -440,7 +457,7 @@ final class ObligationLedger {
               && hasSeenLeader
               && replicas.values().stream().allMatch(each -> each.applied.isPresent());
       if (applied < 0) {
-        attemptWithoutIndex(node, nanos);
+        onPollWithoutIndex(node, nanos);
       } else if (hasReached && nanos - replica.targetNanos <= setup.recoveryNanos()) {
         onCaughtUp(node, nanos);
       } else {
@@ -452,12 +469,10 @@ final class ObligationLedger {
       }
     }
 
-    /// Without an index, only a link that stays busy shows that a node has not caught up.
-    private void attemptWithoutIndex(String node, long nanos) {
-      if (transfers.isLinkBusy(node, nanos)) {
-        attempt(node, nanos, true, () -> "it reports no index, and its link is still busy");
-      } else {
-        onCaughtUp(node, nanos);
+    private void onPollWithoutIndex(String node, long nanos) {
+      onCaughtUp(node, nanos);
+      if (isMain() && transfers.isLinkBusy(node, nanos)) {
+        receiversWithoutIndex.add(node);
       }
     }
 
@@ -465,7 +480,7 @@ final class ObligationLedger {
       Obligation catchUp = new Obligation(Kind.CATCH_UP, node, name);
       succeed(new Obligation(Kind.PROGRESS, node, name), nanos, nanos);
       succeed(catchUp, nanos, nanos);
-      behindSince.remove(catchUp);
+      postponed.remove(catchUp);
     }
 
     /// Counts a poll that does not show that its node has caught up.
@@ -478,10 +493,10 @@ final class ObligationLedger {
         succeed(progress, nanos, nanos);
         // The simulated network has no bandwidth, so there it is enough to advance.
         if (!setup.has(Guarantee.VIRTUAL_TIME)) {
-          behindSince.putIfAbsent(catchUp, nanos);
+          postponed.putIfAbsent(catchUp, nanos);
         }
       }
-      if (behindSince.containsKey(catchUp) && transfers.isOverBudget(node, nanos)) {
+      if (postponed.containsKey(catchUp) && transfers.isOverBudget(node, nanos)) {
         fail(catchUp, nanos, nanos, () -> detail.get() + "; " + transfers.describe(node, nanos));
       }
     }

@@ -1,9 +1,9 @@
 package dev.labrys.checker.run.raft;
 
 import dev.labrys.sdk.node.Event;
-import java.util.Set;
 import dev.labrys.sdk.node.Feature;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.labrys.checker.run.review;
-import dev.labrys.checker.Checkers;
 
+import dev.labrys.checker.Checkers;
 import dev.labrys.checker.model.Call;
 import dev.labrys.checker.model.Model;
 import dev.labrys.checker.model.Models;

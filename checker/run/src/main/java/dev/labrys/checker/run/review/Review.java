@@ -246,7 +246,10 @@ public final class Review {
     } else {
       searches.addAll(
           ConsistencyCheck.check(
-              record, model, Checkers.named(check.checker(), check.model(), budget), check.isKeyed()));
+              record,
+              model,
+              Checkers.named(check.checker(), check.model(), budget),
+              check.isKeyed()));
     }
   }
 

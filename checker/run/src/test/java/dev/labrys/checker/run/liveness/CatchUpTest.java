@@ -96,12 +96,23 @@ final class CatchUpTest {
     verdict(Status.VALID);
   }
 
-  @ParameterizedTest
-  @CsvSource({"20, VALID", "55, INVALID"})
-  void withoutAnIndexTheLinkMustFallQuiet(int busySeconds, Status expected) {
+  @Test
+  void followerWithoutAnIndexMustBeNeededToShowThatItHasCaughtUp() {
     limit(MEGABYTE);
-    until(busySeconds, MEGABYTE, NO_INDEX);
-    until(60, 0, NO_INDEX);
+    until(20, MEGABYTE, NO_INDEX);
+    until(30, 0, NO_INDEX);
+
+    assertThat(verdict(Status.VACUOUS)).contains("n5 reports no index");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, INCONCLUSIVE", "55, INVALID"})
+  void majorityThatNeedsAFollowerWaitsOnlyForItsBudget(int seconds, Status expected) {
+    limit(MEGABYTE);
+    until(1, MEGABYTE, NO_INDEX);
+    List.of("n1", "n2").forEach(node -> run.inject(node, FaultEffect.STOPS_PROCESS));
+    failing = Set.copyOf(RunScript.NODES);
+    until(seconds, MEGABYTE, NO_INDEX);
 
     verdict(expected);
   }

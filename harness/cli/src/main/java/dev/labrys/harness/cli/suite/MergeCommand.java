@@ -1,9 +1,9 @@
 package dev.labrys.harness.cli.suite;
 
+import dev.labrys.cluster.config.ByteSize;
 import dev.labrys.cluster.kubernetes.ShardJob;
 import dev.labrys.harness.cli.output.CampaignScreen;
 import dev.labrys.harness.cli.terminal.Terminal;
-import dev.labrys.cluster.config.ByteSize;
 import dev.labrys.harness.suite.Suite;
 import dev.labrys.harness.suite.results.IndexRowUpdater;
 import dev.labrys.harness.suite.results.Merge;

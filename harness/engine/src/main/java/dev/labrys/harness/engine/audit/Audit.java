@@ -99,7 +99,8 @@ public final class Audit {
   /// @param clients the client pool of the load, which is closed
   /// @param operations the number of its operations
   /// @param isStopped whether the run should end early, and so skip the replicas
-  public record Load(ClientPool clients, List<Action> finalReads, long operations, BooleanSupplier isStopped) {}
+  public record Load(
+      ClientPool clients, List<Action> finalReads, long operations, BooleanSupplier isStopped) {}
 
   public Audit(
       Experiment experiment,

@@ -1,6 +1,4 @@
 package dev.labrys.harness.engine.host;
-import java.util.TreeMap;
-import java.util.SortedMap;
 
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
@@ -12,6 +10,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-/// Records the stalls and shortages of this machine, and the resources and traffic of the nodes, until it is
-/// closed.
+/// Records the stalls and shortages of this machine, and the resources and traffic of the nodes,
+/// until it is closed.
 public final class HostMonitor implements AutoCloseable {
   /// The interval between measurements, and thus the delay with which stalls are recorded.
   private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -146,7 +146,8 @@ final class WipeCheck {
   private List<Action> write(WorkloadPlan workload) {
     try (RealTimeline timeline = new RealTimeline(System.nanoTime(), _ -> {});
         ClientPool pool =
-            new ProgramConnector(started.program(), started.cluster(), TIMEOUT, TIMEOUT, 0, timeline)
+            new ProgramConnector(
+                    started.program(), started.cluster(), TIMEOUT, TIMEOUT, 0, timeline)
                 .connect(
                     cluster.nodes(),
                     Client.Routing.LEADER,

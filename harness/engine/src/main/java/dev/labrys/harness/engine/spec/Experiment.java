@@ -1,7 +1,4 @@
 package dev.labrys.harness.engine.spec;
-import dev.labrys.history.record.Guarantee;
-import dev.labrys.workload.Preload;
-import java.util.function.Function;
 
 import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.Client;
@@ -9,9 +6,11 @@ import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.Seed;
+import dev.labrys.history.record.Guarantee;
 import dev.labrys.nemesis.plan.Plan;
 import dev.labrys.workload.Generator;
 import dev.labrys.workload.Pace;
+import dev.labrys.workload.Preload;
 import dev.labrys.workload.WorkloadPlan;
 import dev.labrys.workload.Workloads;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /// The configuration of a run. Simulated runs of equal experiments produce identical histories.
 ///

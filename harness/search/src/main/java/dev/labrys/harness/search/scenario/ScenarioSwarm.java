@@ -1,5 +1,4 @@
 package dev.labrys.harness.search.scenario;
-import dev.labrys.harness.systemfile.settings.TestSetting;
 
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Settings;
@@ -13,6 +12,7 @@ import dev.labrys.harness.engine.spec.HuntContext;
 import dev.labrys.harness.engine.spec.KnownFindings;
 import dev.labrys.harness.engine.spec.SupportedWorkloads;
 import dev.labrys.harness.systemfile.SystemUnderTest;
+import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.harness.systemfile.settings.TestSettings;
 import dev.labrys.history.Seed;
 import dev.labrys.history.record.Guarantee;

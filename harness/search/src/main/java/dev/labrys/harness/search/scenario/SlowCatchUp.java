@@ -34,15 +34,16 @@ final class SlowCatchUp {
   static final Scenario SCENARIO =
       new Scenario(
           "slow-catch-up",
-          "A follower misses 30 MiB, fetches them over a slow link, and is then needed for a majority",
+          "A follower misses 30 MiB, fetches them over a slow link, and is then needed for a"
+              + " majority",
           Scenario.Weight.LOW,
           List.of(
               ScenarioRequirement.SPARE_NODE,
               ScenarioRequirement.fault(BANDWIDTH.on(Target.Role.ONE)),
               ScenarioRequirement.fault(KILL.on(Target.Role.MINORITY)),
               ScenarioRequirement.that(
-                  cluster -> cluster.plan().running().isEmpty(),
-                  "the bytes that reach the nodes of an existing cluster are not counted"),
+                  cluster -> !cluster.hasVirtualTime() && cluster.plan().running().isEmpty(),
+                  "it needs real nodes that Labrys starts, whose bytes it can count"),
               ScenarioRequirement.that(
                   cluster ->
                       cluster.plan().topology().roles().isEmpty()
@@ -62,11 +63,12 @@ final class SlowCatchUp {
         .build();
   }
 
-  /// The first two steps begin before the preload. The run itself extends each window until the
-  /// follower has caught up. If that reports no index, only the last step shows whether it has.
+  /// The first two steps begin before the preload. The run itself extends each window while the
+  /// follower is catching up. If that reports no index, only the last step shows whether it has.
   private static Plan plan(List<NodeId> nodes, Duration recovery) {
     Target follower = Target.of(List.of(nodes.getLast()));
-    Target others = Target.of(nodes.subList(0, (nodes.size() - 1) / 2));
+    int spare = (nodes.size() - 1) / 2;
+    Target others = spare == 1 ? Target.Role.LEADER : Target.of(nodes.subList(0, spare));
     long windowNanos = recovery.toNanos() / 2 * 3;
     TimeRange window = new TimeRange(windowNanos, windowNanos);
     return new Plan(

@@ -346,9 +346,12 @@ final class ScenarioSwarmTest {
     ScenarioSwarm swarm =
         swarm(folder, "vary: {pre-vote: [true, false], batch: [1, 9]}\n", "batch=5");
 
-    assertThat(runs(swarm).stream().map(run -> run.cluster().settings().assignments()).distinct())
-        .containsExactlyInAnyOrder(
-            List.of("pre-vote=true", "batch=5"), List.of("pre-vote=false", "batch=5"));
+    assertThat(runs(swarm))
+        .filteredOn(run -> run.load().preload() == 0)
+        .extracting(run -> run.cluster().settings().assignments())
+        .containsOnly(List.of("pre-vote=true", "batch=5"), List.of("pre-vote=false", "batch=5"));
+    assertThat(swarm.draw(SlowCatchUp.SCENARIO, 1).cluster().settings().assignments())
+        .containsExactly("batch=5");
   }
 
   @Test

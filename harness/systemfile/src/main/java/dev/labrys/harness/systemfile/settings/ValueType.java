@@ -1,6 +1,6 @@
 package dev.labrys.harness.systemfile.settings;
-import dev.labrys.cluster.config.ByteSize;
 
+import dev.labrys.cluster.config.ByteSize;
 import dev.labrys.cluster.config.Durations;
 import dev.labrys.cluster.config.InvalidInputException;
 import java.math.BigDecimal;
