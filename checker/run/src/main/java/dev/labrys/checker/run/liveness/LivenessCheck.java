@@ -246,9 +246,7 @@ public final class LivenessCheck {
                       window.describe())));
     }
     unverifiedReceivers.addAll(ledger.receiversWithoutIndex());
-    if (window.core().size() == record.setup().nodes().size() / 2 + 1) {
-      unverifiedReceivers.removeAll(window.core());
-    }
+    unverifiedReceivers.removeIf(ledger::needsOverLimitedLink);
   }
 
   private void feed(ObligationLedger ledger, long fromNanos, long toNanos) {

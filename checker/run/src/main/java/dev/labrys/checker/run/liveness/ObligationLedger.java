@@ -141,6 +141,15 @@ final class ObligationLedger {
     return receiversWithoutIndex;
   }
 
+  /// Returns whether each write of this window must reach a node over a limited link.
+  boolean needsOverLimitedLink(String node) {
+    return window.core().contains(node) && lacksMajorityWithout(1) && transfers.isLimited(node);
+  }
+
+  private boolean lacksMajorityWithout(int nodes) {
+    return window.core().size() - nodes <= setup.nodes().size() / 2;
+  }
+
   /// Returns the last request that has failed at an obligation.
   Optional<Request> failedRequest(Obligation obligation) {
     return Optional.ofNullable(failedRequests(obligation).lastEntry()).map(Map.Entry::getValue);
@@ -274,8 +283,7 @@ final class ObligationLedger {
     List<String> receiving =
         window.core().stream().filter(node -> transfers.isReceiving(node, nanos)).toList();
     return receiving.contains(obligation.node())
-        || (!receiving.isEmpty()
-            && window.core().size() - receiving.size() <= setup.nodes().size() / 2);
+        || (!receiving.isEmpty() && lacksMajorityWithout(receiving.size()));
   }
 
   void accept(Timed<?> timed) {

@@ -1,18 +1,20 @@
 package dev.labrys.checker.run.liveness;
 
 import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.FaultDescription;
 import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.Timed;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /// Tells from the bytes that reach the nodes in one window whether a node is receiving its data.
 ///
 /// No time limit is fair to a node that must fetch much data over a slow link. It gets a budget of
-/// bytes instead: twice what any other node has received since the cluster started, which covers a
+/// bytes instead: twice what a healthy node has received since the cluster started, which covers a
 /// whole snapshot in any encoding. A slow machine moves fewer bytes and so gets more time, whereas
 /// a transfer that starts again and again keeps spending them. Each window has a new budget,
 /// because a fault may have interrupted a transfer.
@@ -41,31 +43,39 @@ final class Transfers {
   /// Returns whether a node has lately been receiving data in bulk, and within its budget.
   boolean isReceiving(String node, long nanos) {
     double speed = speed(node, nanos);
-    double others = maxOfOthers(node, other -> speed(other, nanos));
+    double others = others(node).mapToDouble(other -> speed(other, nanos)).max().orElse(0);
     return (isLinkBusy(node, nanos) || (speed > MIN_BYTES_PER_SECOND && speed > 2 * others))
         && !isOverBudget(node, nanos);
   }
 
   /// Returns whether a node has lately used more than half of a limited link's bandwidth.
   boolean isLinkBusy(String node, long nanos) {
+    return limitsTo(node).anyMatch(limit -> speed(node, nanos) > limit.bytesPerSecond() / 2.0);
+  }
+
+  boolean isLimited(String node) {
+    return limitsTo(node).findAny().isPresent();
+  }
+
+  private Stream<FaultDescription> limitsTo(String node) {
     return limits.stream()
         .map(RecordedFault::fault)
-        .filter(limit -> limit.links().stream().anyMatch(link -> link.endsWith(">" + node)))
-        .anyMatch(limit -> speed(node, nanos) > limit.bytesPerSecond() / 2.0);
+        .filter(limit -> limit.links().stream().anyMatch(link -> link.endsWith(">" + node)));
   }
 
   boolean isOverBudget(String node, long nanos) {
-    return spent(node, nanos) > BUDGET_FACTOR * maxOfOthers(node, other -> total(other, nanos));
+    return spent(node, nanos) > BUDGET_FACTOR * healthyTotal(node, nanos);
   }
 
   /// Returns a clause that compares what a node has received in the window with its budget.
   String describe(String node, long nanos) {
     return String.format(
         Locale.ROOT,
-        "it has received %.1f MB since %s, and no other node more than %.1f MB in the whole run",
+        "it has received %.1f MB since %s, whereas a healthy node has received %.1f MB in the whole"
+            + " run",
         spent(node, nanos) / 1e6,
         Timed.seconds(fromNanos),
-        maxOfOthers(node, other -> total(other, nanos)) / 1e6);
+        healthyTotal(node, nanos) / 1e6);
   }
 
   private long spent(String node, long nanos) {
@@ -88,11 +98,18 @@ final class Transfers {
     return events.latest(Entry.TrafficCounted.class, nanos);
   }
 
-  private double maxOfOthers(String node, ToDoubleFunction<String> amount) {
-    return events.setup().nodes().stream()
-        .filter(other -> !other.equals(node))
-        .mapToDouble(amount)
-        .max()
-        .orElse(Double.POSITIVE_INFINITY);
+  /// Returns what each of a majority has received at least. Those nodes have all the data, and
+  /// unlike the busiest one, they need not have the most clients as well.
+  private long healthyTotal(String node, long nanos) {
+    return others(node)
+        .map(other -> total(other, nanos))
+        .sorted(Comparator.reverseOrder())
+        .limit(events.setup().nodes().size() / 2 + 1)
+        .min(Comparator.naturalOrder())
+        .orElse(total(node, nanos));
+  }
+
+  private Stream<String> others(String node) {
+    return events.setup().nodes().stream().filter(other -> !other.equals(node));
   }
 }
