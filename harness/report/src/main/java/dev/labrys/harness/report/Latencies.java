@@ -1,6 +1,7 @@
 package dev.labrys.harness.report;
 
 import dev.labrys.history.History;
+import dev.labrys.history.ListView;
 import dev.labrys.history.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,10 +52,8 @@ public record Latencies(List<FunctionStats> functions) {
   /// @param rate the target rate in operations per second, or 0 for unlimited, which disables the
   ///   correction
   public static Latencies of(History history, double rate) {
-    Map<String, List<Operation>> byFunction = new TreeMap<>();
-    for (Operation operation : history.operations()) {
-      byFunction.computeIfAbsent(operation.function(), name -> new ArrayList<>()).add(operation);
-    }
+    Map<String, List<Operation>> byFunction =
+        new TreeMap<>(ListView.groupBy(history.operations(), Operation::function));
     Map<String, LongStream.Builder> omitted =
         rate == 0 || history.size() == 0 ? Map.of() : omitted(history.operations(), rate);
     List<FunctionStats> functions = new ArrayList<>();

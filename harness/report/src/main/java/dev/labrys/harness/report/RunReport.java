@@ -5,6 +5,7 @@ import dev.labrys.checker.result.Conclusion;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.history.History;
 import dev.labrys.history.Interval;
+import dev.labrys.history.ListView;
 import dev.labrys.history.Operation;
 import java.time.Instant;
 import java.util.Comparator;
@@ -101,9 +102,7 @@ public record RunReport(
   public Latencies latencies() {
     return Latencies.of(
         new History(
-            history.operations().stream()
-                .filter(each -> each.callTime() < audit.fromNanos())
-                .toList()),
+            ListView.filter(history.operations(), each -> each.callTime() < audit.fromNanos())),
         run.rate());
   }
 

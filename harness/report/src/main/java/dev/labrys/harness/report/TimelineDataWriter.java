@@ -92,7 +92,10 @@ final class TimelineDataWriter {
       case Verdict.Valid valid -> {
         json.writeArrayPropertyStart("orders");
         for (Verdict.Certificate certificate : valid.certificates()) {
-          order(text(certificate.key()), 0, certificate.order(), List.of(), NONE);
+          if (excerpt.isComplete()
+              || certificate.order().stream().anyMatch(each -> excerpt.indexOf(each) != NONE)) {
+            order(text(certificate.key()), 0, certificate.order(), List.of(), NONE);
+          }
         }
         json.writeEndArray();
       }

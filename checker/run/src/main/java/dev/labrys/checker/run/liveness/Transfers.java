@@ -43,6 +43,9 @@ final class Transfers {
   /// Returns whether a node has lately been receiving data in bulk, and within its budget.
   boolean isReceiving(String node, long nanos) {
     double speed = speed(node, nanos);
+    if (speed == 0) {
+      return false;
+    }
     double others = others(node).mapToDouble(other -> speed(other, nanos)).max().orElse(0);
     return (isLinkBusy(node, nanos) || (speed > MIN_BYTES_PER_SECOND && speed > 2 * others))
         && !isOverBudget(node, nanos);

@@ -3,15 +3,20 @@ package dev.labrys.harness.search.campaign;
 import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.audit.AuditCheck;
+import dev.labrys.checker.run.liveness.Availability;
 import dev.labrys.checker.run.liveness.LivenessCheck;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.SimulatedRun;
 import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.store.RunFolder;
+import dev.labrys.history.Interval;
 import dev.labrys.history.record.Entry;
+import dev.labrys.history.record.RunRecord;
+import dev.labrys.history.record.Timed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Determines whether a violation that only the events of nodes show also harms clients. A
 /// simulation normally ends at such a violation, so the run is repeated and continued to its end.
@@ -62,12 +67,32 @@ final class ClientImpactCheck {
     if (!harm.isEmpty()) {
       return "%s, clients are harmed: %s.".formatted(scope, String.join(", ", harm));
     }
+    // Liveness reports one violation for each window, so a stuck replica may hide an outage.
+    Optional<Interval> outage = outageAtViolation(runResult);
+    if (outage.isPresent()) {
+      return "%s, clients are without service for %s."
+          .formatted(scope, Timed.seconds(outage.get().nanos()));
+    }
     boolean isChecked =
         !runResult.record().events().entries(Entry.Audited.class).isEmpty()
             && runResult.checkResults().stream().noneMatch(ClientImpactCheck::mayHideHarm);
     return isChecked
         ? scope + ", clients see no violation, but with other timing they may."
         : UNKNOWN;
+  }
+
+  /// Returns an outage of at least a recovery bound during which a replica was found to be stuck.
+  private static Optional<Interval> outageAtViolation(RunResult runResult) {
+    RunRecord record = runResult.record();
+    return runResult.violations().stream()
+        .filter(violation -> violation.kind() == Violation.Kind.STUCK_REPLICA)
+        .flatMap(violation ->
+            Availability.of(record.history()).outages(0, record.events().loadEndNanos()).stream()
+                .filter(outage -> outage.nanos() >= record.setup().recoveryNanos())
+                .filter(outage ->
+                    outage.fromNanos() <= violation.timeNanos()
+                        && violation.timeNanos() <= outage.toNanos()))
+        .findFirst();
   }
 
   /// Returns whether a check result leaves open that clients were harmed. Most vacuous results do
