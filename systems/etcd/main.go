@@ -7,6 +7,8 @@ import (
 	"flag"
 	"log"
 
+	clientv3 "go.etcd.io/etcd/client/v3"
+
 	"labrys/gateway"
 )
 

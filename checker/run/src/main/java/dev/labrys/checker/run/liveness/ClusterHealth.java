@@ -81,6 +81,8 @@ public final class ClusterHealth {
     IMPAIRED,
     /// The node or link can't disturb the others.
     SILENT,
+    /// The link is slow, but fast enough for the load.
+    THROTTLED,
     /// Some node may not count this node's vote.
     MAYBE_NO_VOTE,
     /// No node counts this node's vote.
@@ -234,9 +236,6 @@ public final class ClusterHealth {
       // A transfer that is refused again and again must not excuse itself.
       return fault.wasInjected();
     }
-    if (fault.fault().bytesPerSecond() > 0) {
-      return fault.wasStarted() && !hasRoomForLoad(fault.fault().bytesPerSecond());
-    }
     long drift = fault.fault().driftMillionths();
     boolean isMild =
         (drift > 0 || fault.has(FaultEffect.DELAYS_MESSAGES, FaultEffect.DELAYS_WRITES))
@@ -264,6 +263,10 @@ public final class ClusterHealth {
     changes.addAll(List.of(fault.startNanos(), fault.activeNanos(), fault.healingNanos()));
     if (fault.has(FaultEffect.SHIFTS_CLOCK)) {
       changes.add(fault.healedNanos());
+      return;
+    }
+    if (what.bytesPerSecond() > 0 && hasRoomForLoad(what.bytesPerSecond())) {
+      add(State.THROTTLED, parts, fault.startNanos(), fault.healedNanos());
       return;
     }
     add(
@@ -417,7 +420,8 @@ public final class ClusterHealth {
           (core.isEmpty()
                   ? Collections.disjoint(withoutClients, leaders)
                   : !withoutClients.containsAll(core))
-              && serving.stream().noneMatch(node -> is(State.IMPAIRED, "clients>" + node)));
+              && serving.stream().noneMatch(node -> is(State.IMPAIRED, "clients>" + node)),
+          parts.containsKey(State.THROTTLED));
     }
 
     private SortedSet<String> members(Set<String> nodes) {

@@ -9,26 +9,29 @@ import java.util.SortedSet;
 /// @param leaders the nodes that can gather a majority
 /// @param isWhole whether all nodes are healthy and connected, members or not
 /// @param hasClients whether clients can reach the healthy nodes
+/// @param isThrottled whether the bandwidth of some link is limited, though sufficient for the load
 public record HealthyWindow(
     long fromNanos,
     long toNanos,
     SortedSet<String> core,
     SortedSet<String> leaders,
     boolean isWhole,
-    boolean hasClients) {
+    boolean hasClients,
+    boolean isThrottled) {
   public long nanos() {
     return toNanos - fromNanos;
   }
 
   /// Returns a window with the same nodes that begins at another time.
   HealthyWindow since(long nanos) {
-    return new HealthyWindow(nanos, toNanos, core, leaders, isWhole, hasClients);
+    return new HealthyWindow(nanos, toNanos, core, leaders, isWhole, hasClients, isThrottled);
   }
 
   /// Returns a clause such as `while n1 and n2 were healthy and connected`.
   String describe() {
     if (isWhole) {
-      return "while no injected fault impaired a node or link"
+      return "while no injected fault %simpaired a node or link"
+              .formatted(isThrottled ? "but the limit on bandwidth " : "")
           + (hasClients ? "" : " of the cluster, but no client could reach it");
     }
     return "while %s healthy and connected%s"

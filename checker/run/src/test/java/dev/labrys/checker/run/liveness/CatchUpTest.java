@@ -74,7 +74,10 @@ final class CatchUpTest {
     until(55, 0, CURRENT);
 
     assertThat(verdict(Status.INVALID))
-        .contains("n5 did not catch up between 41.00 s and 46.00 s", "has received 46.0 MB");
+        .contains(
+            "n5 did not catch up between 41.00 s and 46.00 s",
+            "has received 46.0 MB",
+            "but the limit on bandwidth");
   }
 
   @Test
