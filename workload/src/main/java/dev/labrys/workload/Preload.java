@@ -25,6 +25,10 @@ public final class Preload implements Generator {
   private static final String KEY_PREFIX = "preload-";
   private static final int CONCURRENCY = 4;
   private static final int SAMPLES = 32;
+
+  /// The clients of a node that is down fail at once, so only many failures call for a pause.
+  private static final int MAX_PROMPT_RETRIES = 20;
+
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final int count;
@@ -32,6 +36,7 @@ public final class Preload implements Generator {
   private final List<Value> written = new ArrayList<>();
   private int started;
   private long attempts;
+  private int failuresInARow;
   private long nextRetryNanos;
 
   /// @param valueBytes the size of the values of the load
@@ -46,16 +51,18 @@ public final class Preload implements Generator {
 
   @Override
   public synchronized Choice next(Context context, RandomGenerator random) {
-    int pending = started - written.size();
-    if (!failed.isEmpty() && context.timeNanos() >= nextRetryNanos) {
-      nextRetryNanos = context.timeNanos() + RETRY_NANOS;
-      return write(failed.remove());
+    if (isComplete()) {
+      return new Done();
     }
-    if (started < count && pending < CONCURRENCY) {
-      started++;
-      return write(Value.of(KEY_PREFIX + started));
+    if (started - written.size() - failed.size() == CONCURRENCY
+        || (failed.isEmpty() && started == count)) {
+      return new Wait(NO_TIME, this);
     }
-    return isComplete() ? new Done() : new Wait(failed.isEmpty() ? NO_TIME : nextRetryNanos, this);
+    if (failuresInARow >= MAX_PROMPT_RETRIES && context.timeNanos() < nextRetryNanos) {
+      return new Wait(nextRetryNanos, this);
+    }
+    nextRetryNanos = context.timeNanos() + RETRY_NANOS;
+    return write(failed.isEmpty() ? Value.of(KEY_PREFIX + ++started) : failed.remove());
   }
 
   /// The checks rely on unique values, and those of the load are positive.
@@ -68,8 +75,10 @@ public final class Preload implements Generator {
   public synchronized Generator completed(int client, Action action, Outcome outcome) {
     if (outcome instanceof Outcome.Ok) {
       written.add(action.key());
+      failuresInARow = 0;
     } else {
       failed.add(action.key());
+      failuresInARow++;
     }
     return this;
   }
