@@ -96,6 +96,12 @@ public final class ListView<T> extends AbstractList<T> implements RandomAccess {
   }
 
   @Override
+  public List<T> subList(int from, int to) {
+    Objects.checkFromToIndex(from, to, size);
+    return of(to - from, i -> get(from + i));
+  }
+
+  @Override
   public int size() {
     return size;
   }

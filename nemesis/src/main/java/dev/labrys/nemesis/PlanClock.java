@@ -39,7 +39,7 @@ final class PlanClock {
   }
 
   long nowNanos() {
-    return timeline.nowNanos() - heldNanos;
+    return start.isDone() ? timeline.nowNanos() - heldNanos : 0;
   }
 
   /// Converts a time of the plan to one of the timeline, assuming that the plan is not held again.

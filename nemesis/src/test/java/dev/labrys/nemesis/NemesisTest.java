@@ -521,7 +521,7 @@ final class NemesisTest {
             () -> 0,
             () -> {});
     simulation.run(10 * SECOND);
-    Plan replay = Plan.replay(recorder.events().faults());
+    Plan replay = Plan.replay(recorder.events().faults(), 0);
 
     Simulation again = Simulations.start(5, new Seed(3));
     List<FaultIncident> repeated = new ArrayList<>();

@@ -160,6 +160,11 @@ public final class RunEvents {
         .findFirst();
   }
 
+  /// Returns the time at which the preload ended, and the time of the plan began; 0 without one.
+  public long preloadEndNanos() {
+    return latest(Entry.Preloaded.class, Long.MAX_VALUE).map(Timed::nanos).orElse(0L);
+  }
+
   /// Returns the time at which clients stopped starting requests, or else the end of the record.
   public long loadEndNanos() {
     return start(Entry.Phase.DRAINING).orElse(start(Entry.Phase.FINAL_READS).orElse(endNanos()));

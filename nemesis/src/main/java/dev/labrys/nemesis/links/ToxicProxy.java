@@ -43,19 +43,18 @@ final class ToxicProxy {
   private record Toxics(Bandwidth bandwidth, Latency latency) {}
 
   /// The attributes of the toxics of one direction.
-  ///
-  /// @param kilobytesPerSecond 0 for no limit
   record Attributes(long latencyMillis, long jitterMillis, long kilobytesPerSecond) {
-    static final Attributes HEALTHY = new Attributes(0, 0, 0);
+    /// Stands for no limit. Before version 2.13, a rate of 0 lets nothing pass.
+    static final long FULL_SPEED = 1_000_000_000;
 
     static Attributes of(Optional<LinkState> state) throws IOException {
       if (state.isEmpty()) {
-        return HEALTHY;
+        return new Attributes(0, 0, FULL_SPEED);
       }
       return switch (state.get()) {
-        case LinkState.Blocked _ -> new Attributes(CUT_LATENCY.toMillis(), 0, 0);
+        case LinkState.Blocked _ -> new Attributes(CUT_LATENCY.toMillis(), 0, FULL_SPEED);
         case LinkState.Delayed(long delay, long jitter) ->
-            new Attributes(millis(delay), millis(jitter), 0);
+            new Attributes(millis(delay), millis(jitter), FULL_SPEED);
         case LinkState.Throttled(long limit, Optional<LinkState> rest) -> {
           Attributes delay = of(rest);
           yield new Attributes(delay.latencyMillis, delay.jitterMillis, Math.ceilDiv(limit, 1_000));

@@ -67,19 +67,13 @@ public record Plan(List<Step> steps, Ending ending) {
   }
 
   /// Returns the plan that repeats the faults of a run, at the same times and on the same nodes.
-  public static Plan replay(List<RecordedFault> faults) {
-    return replay(faults, Fault::of);
-  }
-
-  /// Returns a plan with the times of the faults of a run.
   ///
-  /// @param replacement returns the fault to inject in place of each one
-  public static Plan replay(
-      List<RecordedFault> faults, Function<RecordedFault, Fault> replacement) {
+  /// @param originNanos the time of the run at which the time of its plan began
+  public static Plan replay(List<RecordedFault> faults, long originNanos) {
     return of(
         faults.stream()
             .filter(RecordedFault::wasStarted)
-            .map(recorded -> TimedFault.of(recorded, replacement.apply(recorded)))
+            .map(recorded -> TimedFault.of(recorded, originNanos))
             .toList());
   }
 

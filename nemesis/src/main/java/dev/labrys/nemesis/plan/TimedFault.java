@@ -19,13 +19,14 @@ public record TimedFault(long startNanos, long endNanos, Fault fault) {
     }
   }
 
-  /// Returns `fault` with the times of a fault that a run has started.
-  static TimedFault of(RecordedFault recorded, Fault fault) {
+  /// Returns a fault that a run has started, with its times since `originNanos`.
+  static TimedFault of(RecordedFault recorded, long originNanos) {
+    long start = Math.max(0, recorded.startNanos() - originNanos);
     long end =
         recorded.healingNanos() == RecordedFault.NEVER
             ? Plan.NEVER
-            : Math.max(recorded.healingNanos(), recorded.startNanos() + 1);
-    return new TimedFault(recorded.startNanos(), end, fault);
+            : Math.max(recorded.healingNanos() - originNanos, start + 1);
+    return new TimedFault(start, end, Fault.of(recorded));
   }
 
   /// Returns the inverse of [#step], or empty if the step has another form.

@@ -89,11 +89,12 @@ final class InFlightQueue {
   /// Restores the order of arrival, and gives everything the delay of another state.
   void reschedule(Optional<LinkState> state) {
     List<Item> all = items.stream().sorted(Comparator.comparingLong(Item::number)).toList();
+    long nowNanos = System.nanoTime();
     items.clear();
     waiting.clear();
     bytes = 0;
     lastInOrderNanos = Long.MIN_VALUE;
-    all.forEach(item -> addInOrder(item.bytes(), item.readNanos(), state));
+    all.forEach(item -> addInOrder(item.bytes(), Math.min(item.readNanos(), nowNanos), state));
   }
 
   /// Returns the time until the next item is due; [Long#MAX_VALUE] if there is none.

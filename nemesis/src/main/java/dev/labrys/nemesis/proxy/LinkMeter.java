@@ -21,6 +21,11 @@ final class LinkMeter {
     return busyUntilNanos;
   }
 
+  /// Takes the bytes that are waiting for sent.
+  synchronized void drain() {
+    busyUntilNanos = System.nanoTime();
+  }
+
   synchronized long bytes() {
     return bytes;
   }

@@ -106,10 +106,14 @@ final class Relay {
   }
 
   void set(Optional<LinkState> link) {
-    bytesPerSecond = link.map(LinkState::bytesPerSecond).orElse(OptionalLong.empty());
+    OptionalLong newLimit = link.map(LinkState::bytesPerSecond).orElse(OptionalLong.empty());
     Optional<LinkState> newState = link.flatMap(LinkState::unthrottled);
-    if (!newState.equals(state)) {
+    if (!newState.equals(state) || !newLimit.equals(bytesPerSecond)) {
       state = newState;
+      bytesPerSecond = newLimit;
+      // What was waiting under the old limit must not outlast it.
+      meter.drain();
+      lastReadNanos = Math.min(lastReadNanos, System.nanoTime());
       releaseFrame();
       transit.reschedule(state);
       pump();

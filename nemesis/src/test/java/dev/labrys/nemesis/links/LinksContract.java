@@ -19,6 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// Tests links between two nodes and their clients with real traffic, through any kind of proxy.
 abstract class LinksContract {
@@ -127,6 +128,21 @@ abstract class LinksContract {
     assertThat(connection.up().nanosToPass(250_000)).isGreaterThanOrEqualTo(400 * MILLI);
     links.set(Map.of());
     connection.up().passes();
+  }
+
+  @Test
+  @Timeout(120)
+  void healingReleasesThrottledData() throws IOException {
+    TestConnection connection = connection(CLIENTS, N1);
+    links.set(Map.of(DirectedLink.toNode(N1), new LinkState.Throttled(1, Optional.empty())));
+    for (int i = 0; i < 1_000; i++) {
+      connection.up().send();
+    }
+    connection.down().passes();
+
+    links.set(Map.of());
+
+    connection.up().deliversHeldData();
   }
 
   @Test

@@ -160,7 +160,7 @@ final class PlansOnProcessesTest {
     simulation.run(20_000_000_000L);
     assertThat(simulated).hasSize(5);
 
-    Plan schedule = Plan.replay(recorder.events().faults());
+    Plan schedule = Plan.replay(recorder.events().faults(), 0);
     List<NodeId> nodes = cluster.nodes();
     try (NemesisDriver driver = new NemesisDriver(cluster, nodes, SEED)) {
       driver.play(schedule);

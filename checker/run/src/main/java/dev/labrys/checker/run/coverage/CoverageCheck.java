@@ -13,6 +13,7 @@ import dev.labrys.history.record.RecordedFault;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Setup;
+import dev.labrys.history.record.Timed;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,14 @@ public final class CoverageCheck {
   /// Returns why the operations of a model are too trivial to be meaningful, or empty if they are
   /// not.
   private Optional<CheckResult> checkOperations(String model) {
-    History history = record.history().of(model);
+    List<Operation> all = record.history().of(model).operations();
+    History history = new History(afterPreload(all));
+    if (history.size() < all.size()
+        && history.operations().stream()
+            .allMatch(each -> each.callTime() >= events.loadEndNanos())) {
+      // Only the preload and its sample use this model.
+      return Optional.empty();
+    }
     String prefix = record.setup().checks().size() > 1 ? model + ": " : "";
     List<Operation> counted = beforeReplicaAudit(history.operations());
     long successes = counted.stream().filter(Operation::isOk).count();
@@ -128,6 +136,10 @@ public final class CoverageCheck {
   private static boolean revealsState(Operation operation) {
     return OperationEffects.isLocking(operation.function())
         || OperationEffects.hasData(operation.function(), operation.output());
+  }
+
+  private List<Operation> afterPreload(List<Operation> operations) {
+    return Timed.since(operations, Operation::callTime, events.preloadEndNanos());
   }
 
   /// Omits the reads that the audit repeats for each replica, which add nothing to the load.
@@ -232,7 +244,7 @@ public final class CoverageCheck {
       last = Math.max(last, Math.max(fault.healedNanos(), fault.startNanos() + MIN_EFFECT_NANOS));
       latestEndByStart.put(fault.startNanos(), last);
     }
-    return beforeReplicaAudit(record.operations()).stream()
+    return beforeReplicaAudit(afterPreload(record.operations())).stream()
         .filter(operation -> {
           Map.Entry<Long, Long> latestStarted = latestEndByStart.floorEntry(operation.returnTime());
           return latestStarted != null && operation.callTime() <= latestStarted.getValue();

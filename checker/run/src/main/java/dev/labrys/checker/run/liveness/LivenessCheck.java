@@ -15,9 +15,11 @@ import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.history.record.Timed;
 import dev.labrys.history.record.Topology;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -93,8 +95,14 @@ public final class LivenessCheck {
     this.slowRequests =
         requests.stream().filter(each -> each.interval().nanos() >= boundNanos).toList();
     this.entries = events.all();
+    long startNanos = events.preloadEndNanos();
     long endNanos = events.loadEndNanos();
-    List<Request> load = ListView.filter(requests, each -> each.interval().fromNanos() < endNanos);
+    List<Request> load =
+        ListView.filter(
+            requests,
+            each ->
+                startNanos <= each.interval().fromNanos()
+                    && each.interval().fromNanos() < endNanos);
     Set<Obligation.Kind> served = EnumSet.noneOf(Obligation.Kind.class);
     for (Request request : load) {
       Obligation.Kind.of(request)
@@ -234,7 +242,8 @@ public final class LivenessCheck {
       return;
     }
     // The run keeps a window open for whatever has been waiting for one bound.
-    for (Obligation waiting : ledger.postponedSince(window.toNanos() - 2 * boundNanos)) {
+    for (Obligation waiting :
+        ledger.postponed(window.toNanos() - 2 * boundNanos, window.toNanos())) {
       undecided.add(
           CheckResult.StatusOnly.anomaly(
               CHECKER,
@@ -250,12 +259,21 @@ public final class LivenessCheck {
   }
 
   private void feed(ObligationLedger ledger, long fromNanos, long toNanos) {
-    Timed.since(requests, each -> each.interval().toNanos(), fromNanos).stream()
-        .takeWhile(each -> each.interval().toNanos() <= toNanos)
-        .forEach(ledger::accept);
+    Deque<Timed<?>> due = new ArrayDeque<>();
     Timed.since(entries, Timed::nanos, fromNanos).stream()
         .takeWhile(each -> each.nanos() <= toNanos)
-        .forEach(ledger::accept);
+        .forEach(due::add);
+    for (Request request : Timed.since(requests, each -> each.interval().toNanos(), fromNanos)) {
+      long nanos = request.interval().toNanos();
+      if (nanos > toNanos) {
+        break;
+      }
+      while (!due.isEmpty() && due.element().nanos() <= nanos) {
+        ledger.accept(due.remove());
+      }
+      ledger.accept(request);
+    }
+    due.forEach(ledger::accept);
   }
 
   private void leaveUnproven(LivenessDebt debt, HealthyWindow window) {

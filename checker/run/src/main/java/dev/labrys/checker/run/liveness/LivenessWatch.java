@@ -78,7 +78,9 @@ public final class LivenessWatch {
     if (isHealthStale.getAndSet(false) || health.awaitsPolls()) {
       health = new ClusterHealth(events);
     }
-    Optional<HealthyWindow> window = health.windowUntil(nanos);
+    // The time of a preload is not judged.
+    Optional<HealthyWindow> window =
+        events.start(Entry.Phase.LOAD).isPresent() ? health.windowUntil(nanos) : Optional.empty();
     if (!window
         .map(HealthyWindow::fromNanos)
         .equals(ledger.map(current -> current.window().fromNanos()))) {
@@ -142,7 +144,7 @@ public final class LivenessWatch {
   }
 
   private List<Obligation> postponed(long sinceNanos) {
-    return ledger.map(current -> current.postponedSince(sinceNanos)).orElse(List.of());
+    return ledger.map(current -> current.postponed(sinceNanos, nowNanos)).orElse(List.of());
   }
 
   /// Returns whether a proven outage is still going on and has lasted for less than two bounds, so

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /// Turns the observations in one [HealthyWindow] into attempts at obligations, and keeps a
 /// [LivenessDebt] for each that is failing. It knows nothing about faults. Requests must arrive in
-/// the order in which they ended, and entries in the order of their times.
+/// the order in which they ended, and entries in the order of their times, roughly interleaved.
 final class ObligationLedger {
   /// The election timeouts after which a leader has lasted.
   static final int STABLE_ELECTIONS = 4;
@@ -54,8 +54,12 @@ final class ObligationLedger {
   private final Predicate<String> isJudged;
   private final Transfers transfers;
 
-  /// Since when each obligation has been put off, because a replica is catching up.
-  private final Map<Obligation, Long> postponed = new LinkedHashMap<>();
+  /// For each obligation that is put off while a replica catches up, the time from its first such
+  /// attempt to its latest attempt.
+  private final Map<Obligation, Interval> postponed = new LinkedHashMap<>();
+
+  /// The nodes whose latest status has shown that they lead or have caught up.
+  private final Set<String> current = new HashSet<>();
 
   private final Set<String> receiversWithoutIndex = new HashSet<>();
 
@@ -95,7 +99,7 @@ final class ObligationLedger {
     this.events = events;
     this.setup = events.setup();
     this.window = window;
-    this.transfers = new Transfers(events, window.fromNanos());
+    this.transfers = new Transfers(events, window);
     window.core().stream().filter(events::hasReportedStatus).forEach(group(Groups.MAIN)::replica);
     if (window.hasClients()) {
       senders.entrySet().stream()
@@ -127,10 +131,13 @@ final class ObligationLedger {
         .toList();
   }
 
-  /// Returns the obligations that have been waiting for a replica since `nanos` or earlier.
-  List<Obligation> postponedSince(long nanos) {
+  /// Returns the obligations that have been waiting for a replica since `sinceNanos` or earlier.
+  /// They expire after a bound without an attempt, as when a replica has moved to another node.
+  List<Obligation> postponed(long sinceNanos, long nowNanos) {
     return postponed.entrySet().stream()
-        .filter(obligation -> obligation.getValue() <= nanos)
+        .filter(wait ->
+            wait.getValue().fromNanos() <= sinceNanos
+                && nowNanos - wait.getValue().toNanos() < setup.recoveryNanos())
         .map(Map.Entry::getKey)
         .toList();
   }
@@ -265,8 +272,9 @@ final class ObligationLedger {
     boolean isExcused = !isMet && awaitsTransfer(obligation, time.toNanos());
     if (isMet) {
       postponed.remove(obligation);
-    } else if (isExcused && obligation.equals(Obligation.of(Kind.WRITE))) {
-      postponed.putIfAbsent(obligation, time.toNanos());
+    } else if (postponed.containsKey(obligation)
+        || (isExcused && obligation.equals(Obligation.of(Kind.WRITE)))) {
+      postpone(obligation, time.toNanos());
     }
     if (isMet || isExcused) {
       failedRequests.remove(obligation);
@@ -277,11 +285,23 @@ final class ObligationLedger {
     }
   }
 
+  private void postpone(Obligation obligation, long nanos) {
+    postponed.merge(
+        obligation,
+        new Interval(nanos, nanos),
+        (wait, _) -> new Interval(wait.fromNanos(), Math.max(wait.toNanos(), nanos)));
+  }
+
+  private boolean isReceiving(String node, long nanos) {
+    return transfers.isReceiving(
+        node, nanos, !current.contains(node) && events.hasReportedStatus(node));
+  }
+
   /// Returns whether a request may fail because a node that it needs is receiving its data: the
   /// node that owes it, or one without which there is no majority.
   private boolean awaitsTransfer(Obligation obligation, long nanos) {
     List<String> receiving =
-        window.core().stream().filter(node -> transfers.isReceiving(node, nanos)).toList();
+        window.core().stream().filter(node -> isReceiving(node, nanos)).toList();
     return receiving.contains(obligation.node())
         || (!receiving.isEmpty() && lacksMajorityWithout(receiving.size()));
   }
@@ -469,6 +489,11 @@ final class ObligationLedger {
       } else if (hasReached && nanos - replica.targetNanos <= setup.recoveryNanos()) {
         onCaughtUp(node, nanos);
       } else {
+        if (status.isLeader()) {
+          current.add(node);
+        } else {
+          current.remove(node);
+        }
         attempt(
             node,
             nanos,
@@ -489,20 +514,24 @@ final class ObligationLedger {
       succeed(new Obligation(Kind.PROGRESS, node, name), nanos, nanos);
       succeed(catchUp, nanos, nanos);
       postponed.remove(catchUp);
+      if (isMain()) {
+        current.add(node);
+      }
     }
 
     /// Counts a poll that does not show that its node has caught up.
     private void attempt(String node, long nanos, boolean hasAdvanced, Supplier<String> detail) {
       Obligation progress = new Obligation(Kind.PROGRESS, node, name);
       Obligation catchUp = new Obligation(Kind.CATCH_UP, node, name);
-      if (!hasAdvanced && !transfers.isReceiving(node, nanos)) {
-        fail(progress, nanos, nanos, detail);
-      } else {
+      boolean isOnItsWay = hasAdvanced || isReceiving(node, nanos);
+      if (isOnItsWay) {
         succeed(progress, nanos, nanos);
-        // The simulated network has no bandwidth, so there it is enough to advance.
-        if (!setup.has(Guarantee.VIRTUAL_TIME)) {
-          postponed.putIfAbsent(catchUp, nanos);
-        }
+      } else {
+        fail(progress, nanos, nanos, detail);
+      }
+      // The simulated network has no bandwidth, so there it is enough to advance.
+      if ((isOnItsWay || postponed.containsKey(catchUp)) && !setup.has(Guarantee.VIRTUAL_TIME)) {
+        postpone(catchUp, nanos);
       }
       if (postponed.containsKey(catchUp) && transfers.isOverBudget(node, nanos)) {
         fail(catchUp, nanos, nanos, () -> detail.get() + "; " + transfers.describe(node, nanos));

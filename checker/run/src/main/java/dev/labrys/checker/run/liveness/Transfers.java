@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Tells from the bytes that reach the nodes in one window whether a node is receiving its data.
@@ -27,12 +28,14 @@ final class Transfers {
   private static final long MIN_BYTES_PER_SECOND = 250_000;
 
   private final RunEvents events;
+  private final Set<String> core;
   private final long fromNanos;
   private final List<RecordedFault> limits;
 
-  Transfers(RunEvents events, long fromNanos) {
+  Transfers(RunEvents events, HealthyWindow window) {
     this.events = events;
-    this.fromNanos = fromNanos;
+    this.core = window.core();
+    this.fromNanos = window.fromNanos();
     this.limits =
         events.faults().stream()
             .filter(fault -> fault.fault().bytesPerSecond() > 0)
@@ -41,14 +44,18 @@ final class Transfers {
   }
 
   /// Returns whether a node has lately been receiving data in bulk, and within its budget.
-  boolean isReceiving(String node, long nanos) {
-    double speed = speed(node, nanos);
-    if (speed == 0) {
-      return false;
-    }
-    double others = others(node).mapToDouble(other -> speed(other, nanos)).max().orElse(0);
-    return (isLinkBusy(node, nanos) || (speed > MIN_BYTES_PER_SECOND && speed > 2 * others))
+  ///
+  /// @param isBehind whether its status shows that it lacks data. The count includes the requests
+  ///   of clients, so a leader may get far more than the others too
+  boolean isReceiving(String node, long nanos, boolean isBehind) {
+    return (isLinkBusy(node, nanos) || (isBehind && getsMoreThanOthers(node, nanos)))
         && !isOverBudget(node, nanos);
+  }
+
+  private boolean getsMoreThanOthers(String node, long nanos) {
+    double speed = speed(node, nanos);
+    return speed > MIN_BYTES_PER_SECOND
+        && others(node).anyMatch(other -> speed > 2 * speed(other, nanos));
   }
 
   /// Returns whether a node has lately used more than half of a limited link's bandwidth.
@@ -101,18 +108,18 @@ final class Transfers {
     return events.latest(Entry.TrafficCounted.class, nanos);
   }
 
-  /// Returns what each of a majority has received at least. Those nodes have all the data, and
-  /// unlike the busiest one, they need not have the most clients as well.
+  /// Returns the second highest count among the other nodes of the core, or the only one. The
+  /// highest includes the most clients, and a lower one may be that of a node that is behind too.
   private long healthyTotal(String node, long nanos) {
     return others(node)
         .map(other -> total(other, nanos))
         .sorted(Comparator.reverseOrder())
-        .limit(events.setup().nodes().size() / 2 + 1)
+        .limit(2)
         .min(Comparator.naturalOrder())
         .orElse(total(node, nanos));
   }
 
   private Stream<String> others(String node) {
-    return events.setup().nodes().stream().filter(other -> !other.equals(node));
+    return core.stream().filter(other -> !other.equals(node));
   }
 }

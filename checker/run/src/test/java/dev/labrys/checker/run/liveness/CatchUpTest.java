@@ -35,6 +35,8 @@ final class CatchUpTest {
   private final RunScript run = new RunScript();
   private final SortedMap<String, Long> received = new TreeMap<>();
 
+  private List<String> receivers = List.of("n5");
+
   /// The nodes whose clients are not served.
   private Set<String> failing = Set.of();
 
@@ -54,6 +56,38 @@ final class CatchUpTest {
     failing = Set.of("n5");
     until(25, MEGABYTE, STUCK);
     failing = Set.of();
+    until(30, 0, CURRENT);
+
+    verdict(Status.VALID);
+  }
+
+  @Test
+  void requestsThatReachAStuckLeaderAreNoTransfer() {
+    List.of("n1", "n2").forEach(node -> run.inject(node, FaultEffect.STOPS_PROCESS));
+    receivers = List.of("n3");
+    until(1, MEGABYTE, CURRENT);
+    failing = Set.copyOf(RunScript.NODES);
+    until(12, MEGABYTE, CURRENT);
+    failing = Set.of();
+    until(15, MEGABYTE, CURRENT);
+
+    assertThat(verdict(Status.INVALID)).contains("no write succeeded");
+  }
+
+  @Test
+  void twoFollowersMayCatchUpTogether() {
+    receivers = List.of("n4", "n5");
+    until(25, MEGABYTE, STUCK);
+    until(30, 0, CURRENT);
+
+    verdict(Status.VALID);
+  }
+
+  @Test
+  void nodeThatWasDownAllTheTimeDoesNotSetTheBudget() {
+    List.of("n1", "n2").forEach(node -> run.inject(node, FaultEffect.STOPS_PROCESS));
+    List.of("n1", "n2").forEach(node -> received.put(node, 0L));
+    until(25, MEGABYTE, index -> index / 2);
     until(30, 0, CURRENT);
 
     verdict(Status.VALID);
@@ -157,7 +191,7 @@ final class CatchUpTest {
   private void until(int second, long bytesPerSecond, LongUnaryOperator applied) {
     while (run.nanos() < second * SECOND) {
       run.after(0.5);
-      received.merge("n5", bytesPerSecond / 2, Long::sum);
+      receivers.forEach(node -> received.merge(node, bytesPerSecond / 2, Long::sum));
       if (run.nanos() % SECOND == 0) {
         run.record(new Entry.TrafficCounted(new TreeMap<>(received)));
       }

@@ -39,6 +39,7 @@ final class LivenessCheckTest {
 
   @BeforeEach
   void start() {
+    run.phase(Entry.Phase.LOAD);
     until(1, this::serve);
   }
 

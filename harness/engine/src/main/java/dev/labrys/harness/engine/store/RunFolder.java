@@ -263,7 +263,8 @@ public record RunFolder(Path path, boolean isTrusted) {
     return Plan.replay(
         events.faults().stream()
             .filter(fault -> !nested.contains(new Entry.FaultNested(fault.id())))
-            .toList());
+            .toList(),
+        events.preloadEndNanos());
   }
 
   /// The requested plan, if the run has faults.

@@ -13,6 +13,7 @@ import dev.labrys.harness.engine.spec.KnownFinding;
 import dev.labrys.harness.report.Seconds;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.RunEvents;
 import dev.labrys.nemesis.plan.Plan;
 import dev.labrys.nemesis.plan.TimedFault;
 import java.io.Closeable;
@@ -130,16 +131,17 @@ public final class Shrinker {
   /// A run that showed the violation.
   ///
   /// @param injected its faults, with their actual times and targets
-  /// @param nanos the time of the violation
+  /// @param nanos the time of the violation, like those on the clock of the plan
   private record Sample(Experiment experiment, List<TimedFault> injected, long nanos) {
     static Optional<Sample> of(Experiment experiment, RunResult runResult, Violation.Id id) {
+      RunEvents events = runResult.record().events();
       return runResult
           .violation(id)
           .map(violation ->
               new Sample(
                   experiment,
-                  Plan.replay(runResult.record().events().faults()).timedFaults(),
-                  violation.timeNanos()));
+                  Plan.replay(events.faults(), events.preloadEndNanos()).timedFaults(),
+                  violation.timeNanos() - events.preloadEndNanos()));
     }
   }
 

@@ -6,8 +6,11 @@ import static dev.labrys.harness.search.scenario.ScenarioSteps.inject;
 import static dev.labrys.nemesis.fault.FaultKind.BANDWIDTH;
 import static dev.labrys.nemesis.fault.FaultKind.KILL;
 
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.harness.engine.spec.ClusterPlan;
 import dev.labrys.harness.engine.spec.Experiment;
+import dev.labrys.harness.engine.spec.LinkPlan;
 import dev.labrys.harness.engine.spec.SupportedWorkloads;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.nemesis.fault.Bandwidth;
@@ -42,8 +45,8 @@ final class SlowCatchUp {
               ScenarioRequirement.fault(BANDWIDTH.on(Target.Role.ONE)),
               ScenarioRequirement.fault(KILL.on(Target.Role.MINORITY)),
               ScenarioRequirement.that(
-                  cluster -> !cluster.hasVirtualTime() && cluster.plan().running().isEmpty(),
-                  "it needs real nodes that Labrys starts, whose bytes it can count"),
+                  cluster -> !cluster.hasVirtualTime() && countsBytes(cluster.plan()),
+                  "it needs real nodes whose traffic is counted: see docs/reference/liveness.md"),
               ScenarioRequirement.that(
                   cluster ->
                       cluster.plan().topology().roles().isEmpty()
@@ -53,6 +56,15 @@ final class SlowCatchUp {
           Scenario.Tuning.OWN_LOAD);
 
   private SlowCatchUp() {}
+
+  /// Returns whether the embedded proxy or the interfaces of local nodes count their traffic.
+  private static boolean countsBytes(ClusterPlan plan) {
+    boolean hasLocalInterfaces =
+        plan.hosts().isEmpty()
+            && (plan.deployment() == Deployment.CONTAINERS
+                || plan.links() instanceof LinkPlan.Kernel);
+    return plan.running().isEmpty() && (plan.links().allowsEmbedded() || hasLocalInterfaces);
+  }
 
   private static Experiment draw(ScenarioRunBuilder run) {
     return run.judged(recovery -> plan(run.cluster().plan().nodeNames(), recovery)).toBuilder()
