@@ -487,6 +487,7 @@ final class LivenessCheckTest {
   @ValueSource(booleans = {true, false})
   void anOutageIsCertainOnlyForAKindOfRequestThatHasSucceeded(boolean hasWritten) {
     run = new RunScript();
+    run.phase(Entry.Phase.LOAD);
     until(
         1,
         () ->
