@@ -1,4 +1,5 @@
 package dev.labrys.cluster.machine;
+import java.util.Optional;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,15 +11,22 @@ import java.util.OptionalLong;
 final class InterfaceCounter {
   private static final Path OWN_NAMESPACE = Path.of("/proc/self/ns/net");
 
+  private Optional<ProcessHandle> member = Optional.empty();
   private long lastReading;
   private OptionalLong total = OptionalLong.empty();
 
   /// Returns the bytes so far; empty if the node has never been seen in a namespace of its own.
-  ///
-  /// @param pid a process of the node; empty if it is down
-  synchronized OptionalLong read(OptionalLong pid) {
+  synchronized OptionalLong read(MachineNode node) throws IOException {
+    // Finding the process of a container takes a request to its engine.
+    if (member.filter(ProcessHandle::isAlive).isEmpty()) {
+      OptionalLong pid = node.hostPid();
+      member = pid.isPresent() ? ProcessHandle.of(pid.getAsLong()) : Optional.empty();
+    }
+    if (member.isEmpty()) {
+      return total;
+    }
     try {
-      Path process = Path.of("/proc", Long.toString(pid.orElse(0)));
+      Path process = Path.of("/proc", Long.toString(member.get().pid()));
       if (!Files.isSameFile(process.resolve("ns/net"), OWN_NAMESPACE)) {
         long reading = receivedBytes(process.resolve("net/dev"));
         long added = reading < lastReading ? reading : reading - lastReading;
@@ -26,7 +34,7 @@ final class InterfaceCounter {
         lastReading = reading;
       }
     } catch (IOException _) {
-      // The node is down, or belongs to another user.
+      // The node has just exited, or belongs to another user.
     }
     return total;
   }

@@ -437,7 +437,7 @@ public abstract class MachineCluster<N extends MachineNode>
     OptionalLong proxied = options.links().receivedBytes(node);
     return proxied.isPresent() || !home(node).isLocal()
         ? proxied
-        : counters.computeIfAbsent(node, _ -> new InterfaceCounter()).read(node(node).hostPid());
+        : counters.computeIfAbsent(node, _ -> new InterfaceCounter()).read(node(node));
   }
 
   @Override
