@@ -6,6 +6,8 @@ import (
 	"context"
 	"flag"
 	"log"
+	"runtime"
+	"runtime/debug"
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -21,6 +23,11 @@ func main() {
 	learners := flag.Bool("learners", false, "whether members join as learners")
 	bug := flag.String("canary", "", "a deliberate misuse of etcd")
 	flag.Parse()
+
+	// A gateway shares its machine with the nodes. Its heap is tiny, and its threads mostly wait, so
+	// Go's defaults would spend their processor time on collections and wake-ups.
+	debug.SetGCPercent(800)
+	runtime.GOMAXPROCS(max(1, runtime.NumCPU()/4))
 
 	dialer, err := newDialer()
 	if err != nil {
