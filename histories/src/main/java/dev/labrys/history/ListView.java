@@ -28,6 +28,8 @@ public final class ListView<T> extends AbstractList<T> implements RandomAccess {
     this.elements = elements;
   }
 
+  /// Returns a list that computes each element when it is read.
+  ///
   /// @param elements returns an equal element whenever it gets the same position
   public static <T> List<T> of(int size, IntFunction<T> elements) {
     return new ListView<>(size, elements);

@@ -39,6 +39,8 @@ public final class Preload implements Generator {
   private int failuresInARow;
   private long nextRetryNanos;
 
+  /// Prepares writes that add up to `bytes`.
+  ///
   /// @param valueBytes the size of the values of the load
   public Preload(long bytes, int valueBytes) {
     this.count = Math.toIntExact(Math.ceilDiv(bytes, Math.max(valueBytes, MIN_VALUE_BYTES)));

@@ -105,7 +105,7 @@ final class ToxicProxyTest {
 
     proxy.set(Map.of(ToxicDirection.DOWNSTREAM, HELD));
 
-    assertThat(asked).hasSize(8);
+    assertThat(asked).hasSize(10);
     assertThat(asked.get(0)).startsWith("POST /proxies/p/toxics/delay-downstream ");
     assertThat(asked.get(1)).isEqualTo("DELETE /proxies/p");
     assertThat(asked.get(2))
@@ -114,7 +114,7 @@ final class ToxicProxyTest {
     assertThat(asked.subList(3, 5))
         .containsExactly(
             "POST /proxies/p {\"enabled\":false}", "POST /proxies/p {\"listen\":\"127.0.0.1:1\"}");
-    assertThat(asked.subList(5, 7)).allMatch(each -> each.startsWith("POST /proxies/p/toxics {"));
+    assertThat(asked.subList(5, 9)).allMatch(each -> each.startsWith("POST /proxies/p/toxics {"));
     assertThat(asked.getLast()).isEqualTo(ENABLE);
   }
 

@@ -1,6 +1,7 @@
 package dev.labrys.cluster.keyvalue;
 
 import dev.labrys.cluster.Action;
+import dev.labrys.cluster.PaddingClient;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.keyvalue.store.Command;
 import dev.labrys.cluster.keyvalue.store.Datum;

@@ -1,9 +1,9 @@
 package dev.labrys.cluster.machine;
-import java.util.Optional;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// Counts the bytes that arrive in the network namespace of a node on this machine. The count

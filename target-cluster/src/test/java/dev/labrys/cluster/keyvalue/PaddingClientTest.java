@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Client;
+import dev.labrys.cluster.PaddingClient;
 import dev.labrys.history.Outcome;
 import dev.labrys.history.Value;
 import java.time.Duration;

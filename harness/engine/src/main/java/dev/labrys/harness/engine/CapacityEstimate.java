@@ -41,7 +41,8 @@ record CapacityEstimate(long operations, long heapBytes, long diskBytes) {
     if (heapBytes > maxHeapBytes) {
       warnings.add(
           "checking up to %,d operations may take %,d MiB of heap, but the limit is %,d MiB: lower --rate or --time, or set JAVA_TOOL_OPTIONS=-Xmx%dm"
-              .formatted(operations, heapBytes >> 20, maxHeapBytes >> 20, heapBytes * 5 / 4 >> 20));
+              .formatted(
+                  operations, heapBytes >> 20, maxHeapBytes >> 20, (heapBytes * 5 / 4) >> 20));
     }
     if (diskBytes > freeDiskBytes) {
       warnings.add(

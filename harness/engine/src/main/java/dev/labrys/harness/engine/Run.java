@@ -4,10 +4,10 @@ import dev.labrys.checker.SearchBudget;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Cluster;
 import dev.labrys.cluster.NodeId;
+import dev.labrys.cluster.PaddingClient;
 import dev.labrys.cluster.Reply;
 import dev.labrys.cluster.VariedSetting;
 import dev.labrys.cluster.config.InvalidInputException;
-import dev.labrys.cluster.keyvalue.PaddingClient;
 import dev.labrys.cluster.time.Timeline;
 import dev.labrys.harness.engine.audit.Audit;
 import dev.labrys.harness.engine.audit.Connector;
@@ -436,21 +436,7 @@ public final class Run {
     private void load(FaultPlan faults, ClientPool clients)
         throws IOException, InterruptedException {
       Plan plan = faults.plan();
-      boolean hasPreload = experiment.load().preload() > 0;
-      CompletableFuture<Void> preloaded = new CompletableFuture<>();
-      if (hasPreload) {
-        timeline.at(0, () -> nemesis.startClockAfter(preloaded));
-      } else {
-        recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
-      }
-      monitor.start();
-      recordDemands(faults);
-      timeline.at(0, () -> nemesis.play(plan, seed, progress::completed, this::onPlanFinished));
-      if (hasPreload) {
-        preload(clients);
-        preloaded.complete(null);
-        recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
-      }
+      startPlan(faults, clients);
       probe.attachTo(clients);
       if (context.workload().level().isPresent()) {
         retireKeysOften(clients);
@@ -496,6 +482,26 @@ public final class Run {
       if (!plan.ending().permanent().isEmpty()) {
         // The record must show that those nodes are back before the audit ends.
         clock.advance(cluster.constraints().pollInterval().toNanos());
+      }
+    }
+
+    /// Starts the plan, and returns when the load may begin, which is after any preload.
+    private void startPlan(FaultPlan faults, ClientPool clients) throws InterruptedException {
+      boolean hasPreload = experiment.load().preload() > 0;
+      CompletableFuture<Void> preloaded = new CompletableFuture<>();
+      if (hasPreload) {
+        timeline.at(0, () -> nemesis.startClockAfter(preloaded));
+      } else {
+        recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
+      }
+      monitor.start();
+      recordDemands(faults);
+      timeline.at(
+          0, () -> nemesis.play(faults.plan(), seed, progress::completed, this::onPlanFinished));
+      if (hasPreload) {
+        preload(clients);
+        preloaded.complete(null);
+        recorder.record(new Entry.PhaseStarted(Entry.Phase.LOAD));
       }
     }
 

@@ -37,8 +37,7 @@ final class SlowCatchUp {
   static final Scenario SCENARIO =
       new Scenario(
           "slow-catch-up",
-          "A follower misses 30 MiB, fetches them over a slow link, and is then needed for a"
-              + " majority",
+          "A follower fetches 30 MiB over a slow link, then is needed for a majority",
           Scenario.Weight.LOW,
           List.of(
               ScenarioRequirement.SPARE_NODE,

@@ -1,15 +1,12 @@
-package dev.labrys.cluster.keyvalue;
+package dev.labrys.cluster;
 
-import dev.labrys.cluster.Action;
-import dev.labrys.cluster.Client;
-import dev.labrys.cluster.Reply;
 import dev.labrys.history.Outcome;
+import dev.labrys.history.Seed;
 import dev.labrys.history.Value;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.regex.Matcher;
@@ -51,7 +48,7 @@ public record PaddingClient(Client client, ToIntFunction<Action> sizes) implemen
   }
 
   /// Returns whether a text begins like a padded number.
-  static boolean isPadded(String text) {
+  public static boolean isPadded(String text) {
     return START.matcher(text).lookingAt();
   }
 
@@ -68,7 +65,7 @@ public record PaddingClient(Client client, ToIntFunction<Action> sizes) implemen
     String start = "~" + number + "~";
     int length = Math.max(0, size - start.length());
     byte[] random = new byte[length * 3 / 4 + 3];
-    new Random(number).nextBytes(random);
+    new Seed(number).stream("padding").nextBytes(random);
     return start + Base64.getUrlEncoder().encodeToString(random).substring(0, length);
   }
 
