@@ -89,7 +89,7 @@ public record MatrixCell(
     static final String GRAY_FAILURES = "gray-failures";
 
     boolean isHunt() {
-      return faults.split(":")[0].equals(HUNT.faults());
+      return equals(HUNT) || faults.startsWith(HUNT.faults() + ":");
     }
 
     /// Returns the only scenario of a hunt, which is written as `hunt:NAME`.
