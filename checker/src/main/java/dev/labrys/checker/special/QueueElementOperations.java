@@ -36,7 +36,7 @@ final class QueueElementOperations {
     values = new ValueInterner(partition.size());
   }
 
-  /// Returns [QueueElementOperations], or an [SearchAnswer.Contradiction], or null if elements are
+  /// Returns [QueueElementOperations], or a [SearchAnswer.Contradiction], or null if elements are
   /// not distinct, an operation does not fit, or `limits` are reached.
   static @Nullable Object of(Partition partition, Shape.Sequence shape, SearchLimits limits) {
     QueueElementOperations elements = new QueueElementOperations(partition);

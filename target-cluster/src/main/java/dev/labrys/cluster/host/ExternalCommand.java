@@ -76,7 +76,7 @@ public final class ExternalCommand {
     this(builder(command));
   }
 
-  /// Returns a builder whose processes carry a [OwnerTag]. Every child process is started from one,
+  /// Returns a builder whose processes carry an [OwnerTag]. Every child process is started from one,
   /// including servers, which have no timeout.
   public static ProcessBuilder builder(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command);

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Temporary folders whose names contain a [OwnerTag], so that those of killed runs can be found.
+/// Temporary folders whose names contain an [OwnerTag], so that those of killed runs can be found.
 public final class TemporaryFolders implements Leftovers {
   private static final Pattern NAME = Pattern.compile("labrys-[a-z]+-(?<tag>\\w+)-\\d+");
 

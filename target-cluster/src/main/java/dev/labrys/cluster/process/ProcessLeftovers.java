@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The processes that have a [OwnerTag] in their environment; none without `/proc`.
+/// The processes that have an [OwnerTag] in their environment; none without `/proc`.
 ///
 /// Nodes are rarely left behind, since their guard kills them when the runner exits. Usually only
 /// daemons remain, which have left the process group of their node.

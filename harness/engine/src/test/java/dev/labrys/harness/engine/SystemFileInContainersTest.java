@@ -127,8 +127,7 @@ final class SystemFileInContainersTest {
 
   @TempDir private Path folder;
 
-  @Test
-  void vendorImageIsTestedThroughAGatewayOutsideOfIt() throws IOException {
+  private RunResult runVendorImage(RunFolder run, String faults) throws IOException {
     Path image = Files.createDirectory(folder.resolve("image"));
     Files.writeString(image.resolve("Dockerfile"), DOCKERFILE);
     copyProgram("etcd", image);
@@ -145,21 +144,56 @@ final class SystemFileInContainersTest {
                 Duration.ofMinutes(2),
                 Duration.ofMillis(500),
                 Client.Routing.OWN_NODE),
-            new Experiment.NemesisPlan(
-                Plan.parse(
-                    """
-                    plan:
-                      - when: operations=30
-                        fault: isolate:target=leader,direction=both
-                        during: [{when: election, within: 30s, wait: 500ms}]
-                      - {when: operations=30, fault: "pause:target=all", for: 100ms}
-                      - {when: operations=30, fault: "kill:target=n2", for: 300ms}
-                    end: {quiet: until-recovered}
-                    """),
-                Duration.ofSeconds(20)));
-    RunFolder run = RunFolder.create(folder, experiment.name(), Instant.now());
+            new Experiment.NemesisPlan(Plan.parse(faults), Duration.ofSeconds(20)));
+    return Run.of(experiment, run, Samples.DRIVERS).perform();
+  }
 
-    RunResult result = Run.of(experiment, run, Samples.DRIVERS).perform();
+  @Test
+  void imageWithoutShellGetsFaultsOfClocksAndDisks() throws IOException {
+    RunFolder run = RunFolder.create(folder, "register", Instant.now());
+
+    RunResult result =
+        runVendorImage(
+            run,
+            """
+            plan:
+              - when: operations=20
+                fault: stall-timers:target=leader
+                during: [{when: election, within: 30s, wait: 500ms}]
+              - {when: operations=20, fault: "clock-jump:target=n1", for: 2s}
+              - {when: operations=20, fault: "clock-drift:target=n2", for: 2s}
+              - {when: operations=20, fault: "clock-strobe:target=n3", for: 2s}
+              - {when: operations=20, fault: "disk-slow:target=n1", for: 2s}
+              - {when: operations=20, fault: "disk-stall:target=n2", for: 2s}
+              - {when: operations=20, fault: "disk-error:target=n3", for: 2s}
+            end: {quiet: until-recovered}
+            """);
+
+    assertThat(result.conclusion().status()).as("%s", result.conclusion()).isEqualTo(Status.VALID);
+    assertThat(result.record().events().faults())
+        .extracting(RecordedFault::outcome)
+        .hasSize(7)
+        .containsOnly(RecordedFault.Outcome.HEALED);
+    assertThat(result.record().events().leaderships().stream().map(NodePeriod::term).distinct())
+        .hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void vendorImageIsTestedThroughAGatewayOutsideOfIt() throws IOException {
+    RunFolder run = RunFolder.create(folder, "register", Instant.now());
+
+    RunResult result =
+        runVendorImage(
+            run,
+            """
+            plan:
+              - when: operations=30
+                fault: isolate:target=leader,direction=both
+                during: [{when: election, within: 30s, wait: 500ms}]
+              - {when: operations=30, fault: "pause:target=all", for: 100ms}
+              - {when: operations=30, fault: "kill:target=n2", for: 300ms}
+            end: {quiet: until-recovered}
+            """);
 
     assertThat(result.conclusion().status()).as("%s", result.conclusion()).isEqualTo(Status.VALID);
     assertThat(result.record().events().faults())

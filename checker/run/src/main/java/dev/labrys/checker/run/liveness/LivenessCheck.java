@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 /// - When must the cluster make progress? [ClusterHealth] derives these periods from the faults.
 ///   Each is a [HealthyWindow], in which no fault begins or ends.
 /// - What must it do? An [Obligation] is, for example, to serve writes or to bring a replica up to
-///   date. A [ObligationLedger] treats the requests, status polls and elections in a window as
+///   date. An [ObligationLedger] treats the requests, status polls and elections in a window as
 ///   attempts to meet obligations.
 /// - Has it failed for too long? A [LivenessDebt] collects the consecutive failures of one
 ///   obligation. They prove a violation if there are at least five, and they cover a whole bound.
