@@ -5,9 +5,9 @@ install: [sh, "{here}/../_build/install/conda.sh", "consul={version}"]
 version: [sh, -c, '"$0" version | sed "s/^Consul v//"', "{program}"]
 # Production election timing; dead servers stay members; no requests leave the machine.
 start: >-
-  {program} agent -server -bootstrap-expect=3 -node={id} -data-dir={data} -bind={peer-host} -client={client-host}
-  -http-port={client-port} -dns-port=-1 -serf-wan-port=-1 -disable-host-node-id -retry-interval=1s
-  "-hcl=performance { raft_multiplier = 1 }" "-hcl=autopilot { cleanup_dead_servers = false }"
+  {program} agent -server -bootstrap-expect={cluster-size} -node={id} -data-dir={data} -bind={peer-host}
+  -client={client-host} -http-port={client-port} -dns-port=-1 -serf-wan-port=-1 -disable-host-node-id
+  -retry-interval=1s "-hcl=performance { raft_multiplier = 1 }" "-hcl=autopilot { cleanup_dead_servers = false }"
   "-hcl=disable_update_check = true" {others}
 member-format: "-retry-join={dial-host}"
 addresses: ip

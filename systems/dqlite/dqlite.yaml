@@ -18,6 +18,8 @@ http:
   # "database is locked".
   put: {request: "PUT /{key}", body: "{value}", replies: {"200 ^(?!Error: )": ok}}
 addresses: ip
+# The demo has three voters however many nodes join, so a minority of more nodes can be its majority.
+cluster-sizes: [3]
 # dqlite sets 3 s in server.c, and adds a random time of up to as much.
 election-timeout: 6s
 # Two elections, and the 15 s for which go-dqlite tries a node (AttemptTimeout).

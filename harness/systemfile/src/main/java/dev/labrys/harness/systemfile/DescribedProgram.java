@@ -209,6 +209,7 @@ final class DescribedProgram
               .map(node -> launcher.member(setup, node))
               .toList());
     }
+    placeholders.put("cluster-size", List.of(Integer.toString(members.size())));
     placeholders.put("all", members.stream().map(node -> launcher.member(setup, node)).toList());
     placeholders.put(
         "others",

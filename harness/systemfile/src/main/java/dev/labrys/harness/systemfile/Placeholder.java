@@ -62,6 +62,7 @@ public enum Placeholder {
       Group.NODE,
       "Like `{others}`, but including the node itself. With `roles`, both have the nodes of its own"
           + " role, and `{all-ROLE}` has those of any."),
+  CLUSTER_SIZE(Group.NODE, "The number of nodes in `{all}`."),
   DIAL(Group.MEMBER, "The address at which to reach that node, usually a proxy."),
   LISTEN(Group.GATEWAY, "The address on which the gateway listens."),
   NODE(Group.GATEWAY, "The client address of the gateway's node."),

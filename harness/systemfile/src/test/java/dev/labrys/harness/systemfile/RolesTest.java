@@ -43,7 +43,7 @@ final class RolesTest {
         placer:
           nodes: 2
           serves-clients: false
-          start: placer {all}
+          start: placer {cluster-size} {all}
           member-format: "{number}@{dial}"
         shard:
           nodes: [east, west]
@@ -61,7 +61,7 @@ final class RolesTest {
 
     assertThat(system.fixedNodes()).contains(nodes("placer1", "placer2", "east", "west"));
     assertThat(launch(system, "placer2").command())
-        .containsExactly("placer", "1@placer1:1", "2@placer2:1");
+        .containsExactly("placer", "2", "1@placer1:1", "2@placer2:1");
     assertThat(launch(system, "east").command())
         .containsExactly(
             "shard", "east", "west=west:1", "--placers=1@placer1:1,2@placer2:1", "--bootstrap");
@@ -117,7 +117,7 @@ final class RolesTest {
           nodes: 2 | nodes: [east] | each in one role
           nodes: 2 | rate: 2 | unknown field 'rate'
           {all-placer} | {all-router} | unknown placeholder {all-router}
-          start: placer {all} | ready: up | 'start'
+          start: placer {cluster-size} {all} | ready: up | 'start'
           environment: {LEVEL: debug} | serves-clients: false | at least one role must serve clients
           environment: {LEVEL: debug} | image: a | either all roles have an 'image', or none
           """)
