@@ -61,6 +61,7 @@ vary:
 tolerates:
   - idle-periods
   - partial-partitions
+  - stalled-disks
   - membership-changes: {dynamic-quorum: "true"}
 verify:
   - expect: valid

@@ -63,4 +63,4 @@ vary:
   max-pending-entries: ["10", "100"]
   snapshots-from-followers: ["true", "false"]
 # Not membership-changes: a removed node terminates, and can't rejoin under the same identity.
-tolerates: [idle-periods, partial-partitions, new-nodes, replacements]
+tolerates: [idle-periods, partial-partitions, stalled-disks, new-nodes, replacements]
