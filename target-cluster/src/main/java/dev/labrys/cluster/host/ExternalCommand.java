@@ -76,8 +76,8 @@ public final class ExternalCommand {
     this(builder(command));
   }
 
-  /// Returns a builder whose processes carry an [OwnerTag]. Every child process is started from one,
-  /// including servers, which have no timeout.
+  /// Returns a builder whose processes carry an [OwnerTag]. Every child process is started from
+  /// one, including servers, which have no timeout.
   public static ProcessBuilder builder(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command);
     // A node might write its environment to its log.
