@@ -158,8 +158,11 @@ final class SystemFileInContainersTest {
             """
             plan:
               - when: operations=20
-                fault: stall-timers:target=leader
-                during: [{when: election, within: 30s, wait: 500ms}]
+                # The entries of clients would replace the heartbeats.
+                fault: cut-clients:target=all
+                during:
+                  - fault: stall-timers:target=leader
+                    during: [{when: election, within: 30s, wait: 500ms}]
               - {when: operations=20, fault: "clock-jump:target=n1", for: 2s}
               - {when: operations=20, fault: "clock-drift:target=n2", for: 2s}
               - {when: operations=20, fault: "clock-strobe:target=n3", for: 2s}
