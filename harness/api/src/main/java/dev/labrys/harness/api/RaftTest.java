@@ -232,9 +232,14 @@ public final class RaftTest {
   ///
   /// @throws IllegalStateException if the test can't be performed; the message says why
   public Result hunt() {
-    if (choices.faults.isPresent() || choices.settings.find(TestSetting.ROUTE).isPresent()) {
+    if (choices.faults.isPresent()) {
       throw new IllegalStateException(
-          "a hunt draws its own faults and routes; restrict them with scenarios(…)");
+          "a hunt draws its own faults; restrict them with scenarios(…)");
+    }
+    for (String name : sharedSettings().texts().keySet()) {
+      if (!TestSettings.FIELDS.contains(name)) {
+        throw new IllegalStateException("the setting '%s' applies only to run()".formatted(name));
+      }
     }
     return execute(drivers -> {
       HuntRequest request = huntRequest();
@@ -255,8 +260,12 @@ public final class RaftTest {
     });
   }
 
+  /// Returns the settings for each run of a hunt. The workload and the time apply to it as a whole.
+  private TestSettings sharedSettings() {
+    return choices.settings.without(TestSetting.WORKLOAD).without(TestSetting.TIME);
+  }
+
   private HuntRequest huntRequest() {
-    TestSettings shared = choices.settings.without(TestSetting.WORKLOAD).without(TestSetting.TIME);
     List<String> workloads = choices.settings.find(TestSetting.WORKLOAD).stream().toList();
     List<String> arguments = new ArrayList<>();
     choices.cluster.forEach((name, value) ->
@@ -272,7 +281,7 @@ public final class RaftTest {
         .forEach((name, value) -> arguments.addAll(List.of("--" + name, value)));
     return new HuntRequest(
         cluster(),
-        shared,
+        sharedSettings(),
         new HuntBudget(
             choices.settings.find(TestSetting.TIME),
             choices.runs,

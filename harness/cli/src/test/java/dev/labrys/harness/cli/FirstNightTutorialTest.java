@@ -43,7 +43,7 @@ final class FirstNightTutorialTest {
       CommandLineResult night = CommandLineResult.in(folder, "suite", "run", "nightly.yaml");
 
       assertThat(night.exitCode()).as("%s", night).isZero();
-      assertThat(night.out()).contains("1 of 1 canaries were found");
+      assertThat(night.out()).contains("1 of 1 expected violation found");
     } finally {
       ExternalCommand.run("docker", "rmi", "localhost/kv:dev");
     }

@@ -175,7 +175,7 @@ final class SystemFileInContainersTest {
     assertThat(result.conclusion().status()).as("%s", result.conclusion()).isEqualTo(Status.VALID);
     assertThat(result.record().events().faults())
         .extracting(RecordedFault::outcome)
-        .hasSize(7)
+        .hasSize(8)
         .containsOnly(RecordedFault.Outcome.HEALED);
     assertThat(result.record().events().leaderships().stream().map(NodePeriod::term).distinct())
         .hasSizeGreaterThan(1);

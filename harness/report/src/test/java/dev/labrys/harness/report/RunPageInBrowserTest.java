@@ -239,13 +239,16 @@ final class RunPageInBrowserTest {
   @Test
   void doesNotExecuteUntrustedText() throws IOException {
     visit(RunReports.hostile(VerdictPageTest.HOSTILE));
+    browser.evaluate("document.getElementById('board').scrollIntoView()");
     browser.mouse("mouseMoved", x(0.4), y(0.3), Map.of());
+    settle();
+    assertThat(driver.text("#readout")).contains("<img src=x onerror=alert(1)>");
     key("board", "ArrowRight");
     key("loglist", "ArrowDown");
     browser.evaluate("document.querySelector('#faulttable .link').click()");
     settle();
 
-    for (String id : new String[] {"readout", "boardlive", "loglist", "logline", "faulttable"}) {
+    for (String id : new String[] {"boardlive", "loglist", "logline", "faulttable"}) {
       assertThat(driver.text("#" + id)).as(id).contains("<img src=x onerror=alert(1)>");
     }
     assertThat(driver.read("document.querySelectorAll('img').length")).isEqualTo("0");

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the archive in a root directory that has only a shell and the C library.
+/// Tests the archive in a root directory that has only a shell, a few POSIX utilities and the C
+/// library.
 @Tag("night-release")
 final class ArchiveTest {
   private static final Pattern LIBRARY = Pattern.compile("/\\S+");
@@ -32,7 +33,10 @@ final class ArchiveTest {
     try (Stream<Path> unpacked = Files.list(root)) {
       home = unpacked.findFirst().orElseThrow();
     }
-    install(List.of("/bin/sh", "/bin/readlink"));
+    install(
+        Stream.of("sh env readlink mkdir cat sed grep find sleep sort rm mv".split(" "))
+            .map(name -> "/bin/" + name)
+            .toList());
     for (String needsLibraries : List.of("bin/java", "lib/server/libjvm.so", "lib/libnio.so")) {
       install(List.of(home.resolve("java").resolve(needsLibraries).toString()));
     }

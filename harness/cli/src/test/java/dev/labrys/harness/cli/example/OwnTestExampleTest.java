@@ -8,6 +8,7 @@ import dev.labrys.checker.model.Call;
 import dev.labrys.checker.model.Model;
 import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.Action;
+import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.NodeFault;
 import dev.labrys.harness.api.RaftTest;
@@ -204,5 +205,14 @@ final class OwnTestExampleTest {
         .nodes(3)
         .seed(1)
         .with(TestSetting.RATE, 100.0);
+  }
+
+  @Test
+  void huntRejectsSettingOfSingleRuns() {
+    RaftTest test = RaftTest.of("labrys-raft").with(TestSetting.ROUTE, Client.Routing.OWN_NODE);
+
+    assertThatThrownBy(test::hunt)
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessage("the setting 'route' applies only to run()");
   }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 ///
 /// The settings of the system under test, which `--set` changes, are declared by its system file.
 ///
+/// @param <T> the type of its values
 /// @param name the name of the field, and of the option after `--`
 /// @param shortOption an option of `labrys run` such as `-r`
 /// @param defaultValue the value if neither the user nor the system has chosen one
@@ -131,11 +132,11 @@ public record TestSetting<T>(
 
   /// Where a setting may be chosen.
   public enum Scope {
-    /// Only for a single run. Hunts draw it, and suites have a field with another meaning.
+    /// Only for a single run. Hunts and suites choose the value for each of their runs.
     RUN,
     /// Like [#RUN], but so rarely needed that `--help` omits it.
     RUN_UNLISTED,
-    /// Also for all runs of a hunt, a suite or a system.
+    /// Also for all runs of a hunt, a suite or a system. Most settings have this scope.
     ANY_TEST
   }
 
