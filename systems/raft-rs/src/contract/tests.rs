@@ -50,7 +50,7 @@ impl Leader {
 fn reports_wrong_values() {
     type Case = (&'static str, fn(&mut Leader) -> Checked);
     let cases: &[Case] = &[
-        ("", |n| n.check().and(n.read(0, 8, 0)).and(n.send(MessageType::MsgAppend, 1))),
+        ("", |n| n.check().and(n.read(0, 8)).and(n.send(MessageType::MsgAppend, 1))),
         ("Hard State", |n| n.after(|raft| raft.vote = 2)),
         ("Soft State", |n| n.after(|raft| raft.state = StateRole::Follower)),
         ("Soft State", |n| {

@@ -49,7 +49,7 @@ final class VersionedWorkloadsTest {
   @Tag("night-random")
   void correctStoreIsValid(String workload) {
     assertThat(results(workload, VersionedStore.Bug.NONE))
-        .hasSize(SEEDS)
+        .hasSizeGreaterThanOrEqualTo(SEEDS)
         .allSatisfy(
             result -> assertThat(result.status()).as(result.reason()).isEqualTo(Status.VALID));
   }

@@ -34,7 +34,7 @@ final class ArchiveTest {
       home = unpacked.findFirst().orElseThrow();
     }
     install(
-        Stream.of("sh env readlink mkdir cat sed grep find sleep sort rm mv".split(" "))
+        Stream.of("sh env readlink mkdir cat cut date sed grep find sleep sort rm mv".split(" "))
             .map(name -> "/bin/" + name)
             .toList());
     for (String needsLibraries : List.of("bin/java", "lib/server/libjvm.so", "lib/libnio.so")) {
