@@ -13,4 +13,5 @@ upstream:
 symptoms:
   - {finding: diverged-replica, faults: [power-loss]}
   - {finding: lost-write, faults: [power-loss]}
+  - {finding: stale-read, faults: [power-loss]}
   - {finding: revision-conflict, faults: [power-loss]}

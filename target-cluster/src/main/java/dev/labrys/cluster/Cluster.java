@@ -295,6 +295,9 @@ public interface Cluster extends Extensible, AutoCloseable {
     /// Sets the listener for each node that does not become ready, and the time that it had.
     void onStartTimeout(BiConsumer<NodeId, Duration> listener);
 
+    /// Sets the listener for the lag of the links; see [Links#onLag].
+    void onLinkLag(BiConsumer<Long, Long> listener);
+
     /// Sets the listener for each node that is killed because it has not shut down in time.
     void onStopTimeout(Consumer<NodeId> listener);
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// The network links between the parties of a cluster, on which traffic can be delayed or dropped.
@@ -32,6 +33,10 @@ public interface Links extends AutoCloseable {
   /// Sets a listener that is called whenever a node or a client sends data. The data is not
   /// forwarded until the listener returns.
   default void intercept(Consumer<DirectedLink> listener) {}
+
+  /// Sets a listener for each period in which proxies in this process have held up traffic, because
+  /// they lacked processor time. It gets the start by [System#nanoTime], and the duration.
+  default void onLag(BiConsumer<Long, Long> listener) {}
 
   /// Returns `others` plus the capabilities of these links.
   default Capabilities add(Capabilities others) {

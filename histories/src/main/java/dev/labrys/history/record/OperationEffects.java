@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class OperationEffects {
   private static final Set<String> LOCKING = Set.of("acquire", "release");
 
-  static final String TRANSACTION = "txn";
+  public static final String TRANSACTION = "txn";
   private static final Value READ_STEP = Value.keyword("r");
 
   private OperationEffects() {}

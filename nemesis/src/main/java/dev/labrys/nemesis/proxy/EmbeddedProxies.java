@@ -11,6 +11,7 @@ import dev.labrys.history.Seed;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,6 +23,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -36,6 +38,7 @@ import java.util.stream.Collectors;
 public final class EmbeddedProxies implements Links {
   private static final int MAX_THREADS = 4;
   private static final int MAX_ATTEMPTS = 10;
+  private static final long LAG_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final EventLoopGroup loops =
       new MultiThreadIoEventLoopGroup(
@@ -82,6 +85,24 @@ public final class EmbeddedProxies implements Links {
   @Override
   public void intercept(Consumer<DirectedLink> listener) {
     interceptor = listener;
+  }
+
+  /// Each event loop gets a timer, which is as late as the data that the loop forwards.
+  @Override
+  public void onLag(BiConsumer<Long, Long> listener) {
+    loops.forEach(loop -> measureLag(loop, listener));
+  }
+
+  private static void measureLag(EventExecutor loop, BiConsumer<Long, Long> listener) {
+    long dueNanos = System.nanoTime() + LAG_INTERVAL_NANOS;
+    Future<?> _ =
+        loop.schedule(
+            () -> {
+              listener.accept(dueNanos, System.nanoTime() - dueNanos);
+              measureLag(loop, listener);
+            },
+            LAG_INTERVAL_NANOS,
+            TimeUnit.NANOSECONDS);
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.Links;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.history.Seed;
 import dev.labrys.nemesis.proxy.EmbeddedProxies;
@@ -14,12 +15,15 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,6 +75,22 @@ final class EmbeddedProxiesTest extends LinksContract {
             DirectedLink.toNode(N1),
             new LinkState.Unreliable(
                 new LinkState.Chances(drop, duplicate, reorder), 0, maxNanos)));
+  }
+
+  @Test
+  void reportsTimeInWhichItCouldNotForward() throws IOException {
+    long busyNanos = TimeUnit.MILLISECONDS.toNanos(200);
+    Ends ends = open("lines");
+    AtomicLong longestNanos = new AtomicLong();
+    links.onLag((_, nanos) -> longestNanos.accumulateAndGet(nanos, Math::max));
+    links.intercept(_ -> Await.untilUninterruptibly(Duration.ofNanos(busyNanos), () -> false));
+
+    ends.send("610a");
+
+    assertThat(
+            Await.untilUninterruptibly(
+                Duration.ofMinutes(1), () -> longestNanos.get() > busyNanos / 2))
+        .isTrue();
   }
 
   @Test

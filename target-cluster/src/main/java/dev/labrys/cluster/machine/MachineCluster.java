@@ -441,6 +441,11 @@ public abstract class MachineCluster<N extends MachineNode>
   }
 
   @Override
+  public void onLinkLag(BiConsumer<Long, Long> listener) {
+    options.links().onLag(listener);
+  }
+
+  @Override
   public void onStartTimeout(BiConsumer<NodeId, Duration> listener) {
     onStartTimeout = listener;
   }

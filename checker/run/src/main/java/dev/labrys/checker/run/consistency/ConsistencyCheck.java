@@ -12,6 +12,7 @@ import dev.labrys.checker.result.CheckedHistory;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.history.History;
 import dev.labrys.history.Operation;
+import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.RunHistory;
 import dev.labrys.history.record.RunRecord;
 import java.util.ArrayList;
@@ -147,7 +148,7 @@ public final class ConsistencyCheck {
         new CheckResult.Checked(checked, Optional.of(violation), cause.map(LostWrite::write));
     if (cause.isPresent()) {
       // The transactions of a counterexample are mostly about other keys than the lost write.
-      return cause.get().write().function().equals("txn")
+      return cause.get().write().function().equals(OperationEffects.TRANSACTION)
           ? List.of(result(property, cause.get()), judged)
           : List.of(judged);
     }
@@ -183,7 +184,7 @@ public final class ConsistencyCheck {
         node.isEmpty() ? List.of() : List.of(node),
         nanos == Operation.NEVER_TIME ? culprit.callTime() : nanos,
         // A transaction names its own keys; its field only tells groups of them apart.
-        culprit.key().isNil() || culprit.function().equals("txn")
+        culprit.key().isNil() || culprit.function().equals(OperationEffects.TRANSACTION)
             ? evidence
             : "key %s: %s".formatted(culprit.key(), evidence));
   }

@@ -83,7 +83,7 @@ record FailedWrites(List<Operation> operations, Map<Value, Operation> writes) {
   private static Stream<Value> written(Operation operation) {
     return switch (operation.function()) {
       case "write", "add", "append" -> Stream.of(operation.input());
-      case "txn" -> steps(operation.input(), false);
+      case OperationEffects.TRANSACTION -> steps(operation.input(), false);
       default -> Stream.empty();
     };
   }
@@ -91,7 +91,8 @@ record FailedWrites(List<Operation> operations, Map<Value, Operation> writes) {
   private static Stream<Value> read(Operation operation) {
     return switch (operation.function()) {
       case "read" -> OperationEffects.items(operation.output());
-      case "txn" -> steps(operation.output(), true).flatMap(OperationEffects::items);
+      case OperationEffects.TRANSACTION ->
+          steps(operation.output(), true).flatMap(OperationEffects::items);
       default -> Stream.empty();
     };
   }

@@ -47,7 +47,10 @@ public record LostWrite(Access lost, Access read, String replica) {
   /// Returns what the write and the read did to the object that matters.
   Map<Operation, String> clauses() {
     String written = lost.value().brief();
-    String object = write().function().equals("txn") ? " key " + lost.object().brief() : "";
+    String object =
+        write().function().equals(OperationEffects.TRANSACTION)
+            ? " key " + lost.object().brief()
+            : "";
     String result =
         read.value() instanceof Value.Sequence || read.value() instanceof Value.SetOf
             ? "%s without %s"
@@ -65,7 +68,7 @@ public record LostWrite(Access lost, Access read, String replica) {
   }
 
   private String subject() {
-    if (write().function().equals("txn")) {
+    if (write().function().equals(OperationEffects.TRANSACTION)) {
       return "a transaction's write of %s to key %s"
           .formatted(lost.value().brief(), lost.object().brief());
     }

@@ -150,7 +150,9 @@ public final class LostWriteFinder {
     return operations.stream()
         .filter(each ->
             each.isOk() && loss.replica().isEmpty() && each.function().equals(last.function()))
-        .filter(each -> each.function().equals("txn") || each.input().equals(last.input()))
+        .filter(each ->
+            each.function().equals(OperationEffects.TRANSACTION)
+                || each.input().equals(last.input()))
         .flatMap(this::steps)
         .filter(read ->
             !read.isWrite()
@@ -216,7 +218,7 @@ public final class LostWriteFinder {
   }
 
   private Stream<Access> steps(Operation operation) {
-    if (operation.function().equals("txn")) {
+    if (operation.function().equals(OperationEffects.TRANSACTION)) {
       return OperationEffects.steps(operation.isOk() ? operation.output() : operation.input())
           .map(step -> new Access(operation, step.object(), !step.isRead(), step.value()));
     }

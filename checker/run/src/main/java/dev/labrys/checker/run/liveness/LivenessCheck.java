@@ -280,7 +280,11 @@ public final class LivenessCheck {
     long toNanos = Math.min(debt.settledNanos(), window.toNanos());
     String problem = describe(debt, toNanos, window);
     if (stalls.leaveBound(debt.fromNanos, toNanos) || toNanos - debt.fromNanos < boundNanos) {
-      String reason = problem + ", but too few attempts failed to prove a violation";
+      String obstacle =
+          stalls.wasOverloaded(debt.fromNanos, toNanos)
+              ? stalls.explain(debt.fromNanos, toNanos)
+              : "too few attempts failed to prove a violation";
+      String reason = problem + ", but " + obstacle;
       // Other runs must not make up for one in which the cluster may have taken too long.
       undecided.add(
           debt.isOverdue()

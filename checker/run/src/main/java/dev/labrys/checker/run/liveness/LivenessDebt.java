@@ -77,11 +77,13 @@ final class LivenessDebt {
     long latestNanos = fromNanos;
     int count = 0;
     for (Failure failure : failures) {
+      // An attempt that waited while the host stalled has had less time than its timeout. One
+      // that failed at once shows only what the cluster could do since the attempt before it.
+      long sinceNanos = Math.min(latestNanos, failure.fromNanos());
+      count += stalls.wasOverloaded(sinceNanos, failure.toNanos()) ? 0 : 1;
       provenNanos += Math.min(limitNanos, stalls.calmNanos(latestNanos, failure.fromNanos()));
       latestNanos = Math.max(latestNanos, failure.fromNanos());
       long waitedNanos = Math.min(limitNanos, stalls.calmNanos(latestNanos, failure.toNanos()));
-      // An attempt that waited while the host stalled has had less time than its timeout.
-      count += stalls.wasOverloaded(failure.fromNanos(), failure.toNanos()) ? 0 : 1;
       if (count >= MIN_FAILURES && provenNanos + waitedNanos >= boundNanos) {
         return Optional.of(failure);
       }

@@ -621,6 +621,19 @@ final class LivenessCheckTest {
     assertThat(result().status()).isEqualTo(Status.INCONCLUSIVE);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0.05, INCONCLUSIVE, but the host was stalled for", "0.005, INVALID, no write"})
+  void immediateFailuresBetweenStallsProveNothing(double seconds, Status expected, String reason) {
+    until(
+        30,
+        () -> {
+          refuse();
+          run.stall((double) run.nanos() / RunScript.SECOND + 0.02, seconds);
+        });
+
+    assertThat(verdict(expected)).contains(reason);
+  }
+
   private void useDescriptors(long process, long count) {
     run.record(
         new Entry.ResourcesUsed("n1", process, new TreeMap<>(Map.of(Resource.DESCRIPTORS, count))));

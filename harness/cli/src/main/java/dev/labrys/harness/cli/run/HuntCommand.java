@@ -111,8 +111,8 @@ public final class HuntCommand implements Callable<Integer> {
       names = {"-p", "--parallel"},
       paramLabel = "N",
       description =
-          "Max number of concurrent runs. More real clusters than CPUs run only while the CPUs are"
-              + " partly idle. Default: one per CPU in simulation; otherwise "
+          "Max number of concurrent runs. A further real cluster starts only while there are"
+              + " idle CPUs. Default: one per CPU in simulation; otherwise "
               + RealDriver.CLUSTERS_PER_CPU
               + " per CPU, at most "
               + RealDriver.MAX_CLUSTERS

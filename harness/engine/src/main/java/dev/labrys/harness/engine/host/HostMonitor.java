@@ -10,9 +10,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,6 +39,7 @@ public final class HostMonitor implements AutoCloseable {
   private final long originNanos;
 
   private final StallWatch host = StallWatch.start();
+  private final Queue<HostStall> lags = new ConcurrentLinkedQueue<>();
   private final CpuWait wait = new CpuWait();
   private final Thread thread;
   private Future<?> measurement = CompletableFuture.completedFuture(true);
@@ -61,8 +64,13 @@ public final class HostMonitor implements AutoCloseable {
     cluster
         .find(Cluster.Remote.class)
         .ifPresent(remote -> remote.watchHosts(new RemoteHosts(onHostLost)));
-    // A node must be seen once while it runs.
-    cluster.find(Cluster.Monitored.class).ifPresent(this::countTraffic);
+    cluster
+        .find(Cluster.Monitored.class)
+        .ifPresent(local -> {
+          local.onLinkLag(this::addLag);
+          // A node must be seen once while it runs.
+          countTraffic(local);
+        });
     this.thread = Thread.ofPlatform().name("host monitor").start(this::watch);
   }
 
@@ -118,6 +126,13 @@ public final class HostMonitor implements AutoCloseable {
       }
     } catch (UncheckedIOException _) {
       // The record cannot be written, which the run reports when it closes the recorder.
+    }
+  }
+
+  /// Keeps a lag for the next report, because a proxy must not wait for the recorder.
+  private void addLag(long startNanos, long nanos) {
+    if (!isClosed && nanos >= MIN_STALL_NANOS) {
+      lags.add(new HostStall(startNanos, nanos, StallCause.PROXIES));
     }
   }
 
@@ -182,6 +197,9 @@ public final class HostMonitor implements AutoCloseable {
     report.stalls().stream()
         .filter(stall -> stall.startNanos() - recordedUntilNanos >= 0)
         .forEach(this::record);
+    while (!lags.isEmpty()) {
+      record(lags.remove());
+    }
     wait.next(
             Stream.concat(
                 Stream.of(ProcessHandle.current()),

@@ -14,6 +14,8 @@ public enum StallCause {
   PRESSURE("CPU contention"),
   /// The runner's client threads were late for another reason.
   RUNNER("the runner did not keep up"),
+  /// The proxies between the nodes forwarded data late.
+  PROXIES("the proxies did not keep up"),
   /// A small write to the disk took too long.
   DISK("the disk was busy"),
   UNKNOWN("cause unknown");

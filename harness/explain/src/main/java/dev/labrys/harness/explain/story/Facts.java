@@ -7,8 +7,10 @@ import dev.labrys.checker.result.Violation;
 import dev.labrys.checker.run.raft.Waivers;
 import dev.labrys.harness.report.RunReport;
 import dev.labrys.history.Operation;
+import dev.labrys.history.Value;
 import dev.labrys.history.record.Entry;
 import dev.labrys.history.record.Guarantee;
+import dev.labrys.history.record.OperationEffects;
 import dev.labrys.history.record.RunEvents;
 import dev.labrys.history.record.RunRecord;
 import dev.labrys.sdk.node.Feature;
@@ -135,20 +137,48 @@ record Facts(
       if (result instanceof CheckResult.Violated violated && violated.proven().equals(violation)) {
         return Optional.ofNullable(violated.clauses().get(operation));
       }
-      if (result instanceof CheckResult.Leveled
-          && result.violation().equals(Optional.of(violation))) {
-        return Optional.of(operation)
-            .filter(Operation::isOk)
-            .map(each ->
-                "is %s, and %s"
-                    .formatted(
-                        Witness.label(each.index()),
-                        each.output().isNil() && !each.input().isNil()
-                            ? "writes " + each.input().brief()
-                            : "returns " + each.output().brief()));
+      if (operation.isOk() && result.violation().equals(Optional.of(violation))) {
+        boolean isTransaction = operation.function().equals(OperationEffects.TRANSACTION);
+        Value output =
+            isTransaction ? conflictingSteps(operation, result.operations()) : operation.output();
+        String effect =
+            output.isNil() && !operation.input().isNil()
+                ? "writes " + operation.input().brief()
+                : (output.equals(operation.output()) ? "returns " : "includes ") + output.brief();
+        // The evidence refers to operations by these names.
+        if (result instanceof CheckResult.Leveled) {
+          return Optional.of("is %s, and %s".formatted(Witness.label(operation.index()), effect));
+        }
+        if (isTransaction) {
+          return Optional.of("is operation %d, and %s".formatted(operation.index(), effect));
+        }
       }
     }
     return Optional.empty();
+  }
+
+  /// Returns the steps of a transaction on the keys on which it conflicts with the rest of a proof,
+  /// or all its steps if there is no such key.
+  private static Value conflictingSteps(Operation transaction, List<Operation> proof) {
+    Set<Value> written =
+        proof.stream()
+            .flatMap(each -> OperationEffects.steps(each.input()))
+            .filter(step -> !step.isRead())
+            .map(OperationEffects.MicroOperation::object)
+            .collect(Collectors.toSet());
+    Set<Value> keys =
+        proof.stream()
+            .filter(other -> other.index() != transaction.index())
+            .flatMap(other -> OperationEffects.steps(other.input()))
+            .map(OperationEffects.MicroOperation::object)
+            .filter(written::contains)
+            .collect(Collectors.toSet());
+    Value[] shared =
+        OperationEffects.steps(transaction.output())
+            .filter(step -> keys.contains(step.object()))
+            .map(step -> Value.sequence(step.function(), step.object(), step.value()))
+            .toArray(Value[]::new);
+    return shared.length == 0 ? transaction.output() : Value.sequence(shared);
   }
 
   /// Returns the rule that the violation breaks.

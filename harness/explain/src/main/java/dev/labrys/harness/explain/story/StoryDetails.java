@@ -36,6 +36,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Completes the steps of a [Story] with their context, their messages and the nodes' states.
 final class StoryDetails {
+  private static final String AUDIT_HINT =
+      "Only the final audit has shown this. It reads through each node, and may move the"
+          + " leadership there, which can trigger a bug as a fault does.";
+
   /// The number of moments and of printed lines that are kept on each side of a step.
   private static final int CONTEXT = 12;
 
@@ -122,6 +126,10 @@ final class StoryDetails {
         deliveries.entrySet().stream()
             .map(entry -> message(entry.getKey(), entry.getValue()))
             .toList();
+    long beginNanos = beginNanos(facts.violation());
+    boolean isWithoutFaults = !facts.faults().hasBegunBy(beginNanos);
+    boolean isInAudit =
+        facts.events().start(Entry.Phase.REPLICA_AUDIT).orElse(Long.MAX_VALUE) <= beginNanos;
     return new Story(
         facts.violation(),
         facts.rule(),
@@ -130,9 +138,9 @@ final class StoryDetails {
         messages,
         notes(Predicate.not(StoryDetails::isBackground)),
         notes(StoryDetails::isBackground),
+        isWithoutFaults && isInAudit ? List.of(AUDIT_HINT) : List.of(),
         List.of(),
-        List.of(),
-        !facts.faults().hasBegunBy(beginNanos(facts.violation())));
+        isWithoutFaults);
   }
 
   /// Returns when a violation began. A request or a start may precede the fault that spoils it, so

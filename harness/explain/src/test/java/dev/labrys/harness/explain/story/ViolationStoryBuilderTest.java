@@ -141,6 +141,30 @@ final class ViolationStoryBuilderTest {
         .contains("1.000 s  Messages from n1 are delayed", "3.000 s  n1 is paused");
   }
 
+  @Test
+  void transactionShowsOnlyTheKeysThatMatter() throws Exception {
+    Experiment experiment =
+        new Experiment(
+            "transactions",
+            1,
+            new ClusterPlan("labrys-raft", Deployment.SIMULATION, 3, Settings.of("reads=local")),
+            new Experiment.Load(
+                "list-append",
+                6,
+                300,
+                Duration.ofSeconds(5),
+                Duration.ofSeconds(2),
+                Client.Routing.OWN_NODE),
+            new Experiment.NemesisPlan(Plan.NONE, Duration.ofSeconds(5)));
+    Run.of(experiment, new RunFolder(folder), Samples.DRIVERS).perform();
+
+    assertThat(StoryText.of(storyWithoutEvents()))
+        .contains(
+            "operation 19 read list 3 and did not see element 52, which operation 17 appended",
+            "txn is operation 17, and includes [[:append, 3, 52]], ",
+            "txn is operation 19, and returns [[:r, 3, [45, 46]]], ");
+  }
+
   private Story storyWithoutEvents() throws Exception {
     RunFiles files = RunFiles.in(folder);
     Files.delete(files.nodeEvents());

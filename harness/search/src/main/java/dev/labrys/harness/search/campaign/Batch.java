@@ -29,8 +29,9 @@ import java.util.concurrent.locks.ReentrantLock;
 final class Batch {
   private static final long POLL_MILLIS = 20;
 
-  /// The CPU utilization below which a further real cluster is started, and its averaging period.
-  private static final double MAX_CPU_LOAD = 0.7;
+  /// The processors that must be idle for a further real cluster, and the averaging period. A
+  /// cluster with its clients and proxies can use a whole one.
+  private static final double MIN_IDLE_PROCESSORS = 1.5;
 
   private static final Duration CPU_LOAD_PERIOD = Duration.ofSeconds(2);
   private static final Duration MAX_OUTAGE_WAIT = Duration.ofMinutes(2);
@@ -71,9 +72,7 @@ final class Batch {
         Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("campaign-", 0).factory())) {
       List<CompletableFuture<Void>> workers = new ArrayList<>();
       for (int number = 0; number < executor.parallel(); number++) {
-        boolean isSpare =
-            !executor.has(Guarantee.VIRTUAL_TIME)
-                && number >= Runtime.getRuntime().availableProcessors();
+        boolean isSpare = number > 0 && !executor.has(Guarantee.VIRTUAL_TIME);
         workers.add(CompletableFuture.runAsync(() -> work(isSpare), threads));
       }
       report(workers, listener);
@@ -131,7 +130,8 @@ final class Batch {
         // Each call measures the time since the previous one.
         double _ = system.getCpuLoad();
       } while (!Await.untilUninterruptibly(CPU_LOAD_PERIOD, () -> !mayStart())
-          && (system.getCpuLoad() >= MAX_CPU_LOAD || executor.isConfirmingOutage()));
+          && ((1 - system.getCpuLoad()) * system.getAvailableProcessors() < MIN_IDLE_PROCESSORS
+              || executor.isConfirmingOutage()));
     } finally {
       admission.unlock();
     }

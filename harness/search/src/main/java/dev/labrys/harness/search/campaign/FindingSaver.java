@@ -1,6 +1,7 @@
 package dev.labrys.harness.search.campaign;
 
 import dev.labrys.checker.Status;
+import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.Experiment;
@@ -23,8 +24,9 @@ import java.util.stream.Stream;
 /// fails, so errors are only logged. This class is thread-safe.
 public final class FindingSaver {
   private static final int INEXACT_REPEATS = 10;
-  private static final String VALID_WITHOUT_FAULTS =
-      "A run with the same load, but without faults, was valid.";
+
+  /// The max number of runs without faults. A single one often misses a bug that needs none.
+  private static final int CONTROL_RUNS = 3;
 
   private final Campaign campaign;
   private final RunExecutor executor;
@@ -98,13 +100,24 @@ public final class FindingSaver {
     attempt(
         "not repeated without faults",
         () -> {
-          RunResult result =
-              executor.perform(control, deadline, each -> each.violation(id).isPresent());
-          if (result.violation(id).isPresent()) {
-            shrunk.put(finding.key(), Reproduction.write(executor, control, finding.violation()));
-          } else if (result.conclusion().status() == Status.VALID) {
-            Reproduction hinted = original.run().withHints(List.of(VALID_WITHOUT_FAULTS));
-            originals.put(finding.key(), new Original(hinted, original.time()));
+          int valid = 0;
+          for (int run = 0; run < CONTROL_RUNS && !deadline.isOver(); run++) {
+            RunResult result =
+                executor.perform(control, deadline, each -> each.violation(id).isPresent());
+            if (result.violation(id).isPresent()) {
+              shrunk.put(finding.key(), Reproduction.write(executor, control, finding.violation()));
+              attach(finding);
+              return;
+            }
+            valid += result.conclusion().status() == Status.VALID ? 1 : 0;
+          }
+          if (valid > 0) {
+            String hint =
+                "The same load without faults was valid in %s."
+                    .formatted(CheckResult.count(valid, "run"));
+            originals.put(
+                finding.key(),
+                new Original(original.run().withHints(List.of(hint)), original.time()));
           }
           attach(finding);
         });
