@@ -157,7 +157,7 @@ public record Violation(
         switch (kind) {
           case LOST_WRITE -> "an acknowledged write was lost";
           case INVARIANT -> property + " is violated";
-          case DIVERGED_REPLICA -> "the replica of %s differs from the others".formatted(node);
+          case DIVERGED_REPLICA -> "the replica of %s differs from another".formatted(node);
           case CORRUPT_VALUE -> "a stored value is corrupt";
           case ABORTED_READ -> "a write that was reported as failed took effect";
           case STALE_READ -> "a read returned an outdated value";

@@ -93,7 +93,7 @@ final class Messages {
             .flatMap(loss -> review.node(loss.read()).stream())
             .distinct()
             .sorted()
-            .collect(Collectors.joining(" or "));
+            .collect(Collectors.joining(", "));
     String evidence =
         "%s lacks message %s of %s; in all, %,d of %,d acknowledged messages %s missing%s"
             .formatted(
@@ -103,7 +103,7 @@ final class Messages {
                 count,
                 acknowledged,
                 count == 1 ? "is" : "are",
-                nodes.isEmpty() ? "" : " from reads through " + nodes);
+                nodes.isEmpty() ? "" : " from at least one read (through %s)".formatted(nodes));
     for (Loss loss : losses) {
       loss.lost()
           .forEach(send -> review.report(Rule.LOST_WRITE, evidence, loss.read(), List.of(send)));

@@ -97,7 +97,7 @@ final class StreamCheckTest {
         .containsExactly(
             "lost write: key 0: the read through n2 at 6.00 s lacks message 20 of the publish"
                 + " through n1 at 2.00 s; in all, 2 of 4 acknowledged messages are missing from"
-                + " reads through n2");
+                + " at least one read (through n2)");
   }
 
   /// The symptom of nats-server#6888 after kills, and of #7556 after damage to snapshots.
@@ -133,7 +133,7 @@ final class StreamCheckTest {
 
     assertThat(script.violations())
         .satisfiesExactly(
-            lost -> assertThat(lost).contains("2 of 3").endsWith("through n1 or n2"),
+            lost -> assertThat(lost).contains("2 of 3").endsWith("(through n1, n2)"),
             conflict ->
                 assertThat(conflict)
                     .startsWith("offset conflict: key 0: offset 2 has message 20")

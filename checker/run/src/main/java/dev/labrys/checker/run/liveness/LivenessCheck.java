@@ -283,7 +283,7 @@ public final class LivenessCheck {
       String obstacle =
           stalls.wasOverloaded(debt.fromNanos, toNanos)
               ? stalls.explain(debt.fromNanos, toNanos)
-              : "too few attempts failed to prove a violation";
+              : "there were too few attempts to prove a violation";
       String reason = problem + ", but " + obstacle;
       // Other runs must not make up for one in which the cluster may have taken too long.
       undecided.add(
@@ -320,18 +320,18 @@ public final class LivenessCheck {
               : "";
       OptionalLong earlyOnset = onsetBeforeFaults(debt, window);
       String evidence =
-          "%s%s; the bound is %s%s; %s (%s%s)"
+          "%s (%s%s)%s; the bound is %s%s; %s"
               .formatted(
                   problem,
+                  proof.detail().get(),
+                  diagnosis,
                   earlyOnset.isEmpty()
                       ? ""
                       : "; that had begun at %s, before any fault"
                           .formatted(Timed.seconds(earlyOnset.getAsLong())),
                   Timed.seconds(boundNanos),
                   describeStalls(debt.fromNanos, proof.toNanos()),
-                  describeEnd(debt, window),
-                  proof.detail().get(),
-                  diagnosis);
+                  describeEnd(debt, window));
       violations.put(
           kind.property,
           new CheckResult.Violated(
@@ -400,7 +400,7 @@ public final class LivenessCheck {
                     .filter(later -> later.fromNanos() == window.fromNanos())
                     .isPresent()
                 ? "the load had ended"
-                : "the faults had changed");
+                : "the next fault had begun or ended");
   }
 
   /// Checks the user's own limit, which holds during any fault.

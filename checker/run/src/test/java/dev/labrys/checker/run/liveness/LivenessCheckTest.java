@@ -188,7 +188,7 @@ final class LivenessCheckTest {
     assertThat(verdict(Status.INVALID))
         .contains(
             "no write succeeded between 1.00 s and 6.00 s, while n1, n2, n3 and n4 were healthy",
-            "recovered only at 9.00 s, after the faults had changed");
+            "recovered only at 9.00 s, after the next fault had begun or ended");
   }
 
   @ParameterizedTest

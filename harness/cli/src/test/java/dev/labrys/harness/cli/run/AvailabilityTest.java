@@ -38,7 +38,8 @@ final class AvailabilityTest {
     CommandLineResult result = labrys(command + NEEDS_ALL);
 
     assertThat(result.exitCode()).as(result.out()).isEqualTo(1);
-    assertThat(result.out()).contains("were healthy and connected", "after the faults had changed");
+    assertThat(result.out())
+        .contains("were healthy and connected", "after the next fault had begun or ended");
   }
 
   @Test

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 /// faults, leaders and operations alone.
 final class FactSelector {
   private static final int MAX_STEPS = 15;
+  private static final int RECENT_LEADERS = 3;
   private static final int MAX_OPERATIONS = 4;
   private static final int MAX_FAILED_OPERATIONS = 100;
   private static final int MAX_COMPLAINTS = 3;
@@ -483,14 +484,8 @@ final class FactSelector {
                 new Fact.Loss(start.node, changes))));
   }
 
-  /// Adds the leaders that were observed by polling, from the one before the first step on.
+  /// Adds the leaders that were observed by polling. Only the last few may displace a fault.
   private void addLeaders() {
-    long from =
-        lines.stream()
-            .filter(line -> line.rank() <= CandidateLine.PROOF)
-            .mapToLong(CandidateLine::nanos)
-            .min()
-            .orElseThrow();
     List<RunReport.LeaderTerm> terms =
         facts.report().leaderTerms().stream()
             .filter(term ->
@@ -499,8 +494,7 @@ final class FactSelector {
     Set<Fact> seen = new HashSet<>();
     for (int i = 0; i < terms.size(); i++) {
       RunReport.LeaderTerm term = terms.get(i);
-      boolean isCurrent = i + 2 >= terms.size() || terms.get(i + 1).interval().fromNanos() >= from;
-      int rank = isCurrent ? CandidateLine.RELATED : CandidateLine.REMOTE;
+      int rank = i + RECENT_LEADERS >= terms.size() ? CandidateLine.RELATED : CandidateLine.REMOTE;
       Fact leader = new Fact.Leader(term.node(), term.term());
       if (seen.add(leader)) {
         lines.add(

@@ -58,6 +58,7 @@ final class Faults {
       long end =
           Math.max(start + (recorded.healingNanos() < start ? 1 : 0), recorded.healingNanos());
       boolean ends = end <= endNanos && !fault.isEvent() && !fault.has(FaultEffect.RETIRES_NODE);
+      long lastNanos = end == recorded.healingNanos() ? end : recorded.healedNanos();
       if (start <= endNanos) {
         changes.add(
             new Fact.FaultChange(
@@ -66,9 +67,7 @@ final class Faults {
                 false,
                 start,
                 isJoin ? Effect.JOINING : effect(recorded, false, start),
-                ends && end == recorded.healingNanos()
-                    ? OptionalLong.of(end)
-                    : OptionalLong.empty()));
+                ends && lastNanos <= endNanos ? OptionalLong.of(lastNanos) : OptionalLong.empty()));
       }
       if (ends) {
         changes.add(

@@ -470,7 +470,7 @@ final class StoryDetails {
         switch (condition(node, nanos)) {
           case LEADER -> "leader";
           case FOLLOWER -> "follower";
-          case UNRESPONSIVE -> "unresponsive";
+          case UNRESPONSIVE -> "reports no status";
           case PAUSED -> "paused";
           case DOWN -> "down";
           case RESPONSIVE, UNKNOWN -> "";
@@ -491,15 +491,23 @@ final class StoryDetails {
             .filter(fault ->
                 fault.targets(node) && fault.activeNanos() <= nanos && nanos < fault.healingNanos())
             .toList();
-    NodePeriod.Condition seen =
-        period(node, nanos).map(NodePeriod::condition).orElse(NodePeriod.Condition.UNKNOWN);
-    if (seen == NodePeriod.Condition.DOWN || active.stream().anyMatch(Faults::onlyStopsProcess)) {
+    if (active.stream().anyMatch(Faults::onlyStopsProcess)) {
       return NodePeriod.Condition.DOWN;
     }
     if (active.stream().anyMatch(fault -> fault.has(FaultEffect.PAUSES_PROCESS))) {
       return NodePeriod.Condition.PAUSED;
     }
-    return seen == NodePeriod.Condition.PAUSED ? NodePeriod.Condition.UNKNOWN : seen;
+    Optional<NodePeriod> period = period(node, nanos);
+    long sinceNanos = period.map(each -> each.interval().fromNanos()).orElse(0L);
+    boolean hasRestarted =
+        events.faults().stream()
+            .filter(fault -> fault.targets(node) && Faults.onlyStopsProcess(fault))
+            .anyMatch(fault -> sinceNanos < fault.healingNanos() && fault.healingNanos() <= nanos);
+    return period
+        .map(NodePeriod::condition)
+        .filter(seen -> seen != NodePeriod.Condition.PAUSED)
+        .filter(seen -> seen != NodePeriod.Condition.DOWN || !hasRestarted)
+        .orElse(NodePeriod.Condition.UNKNOWN);
   }
 
   private NavigableSet<Long> polls(String node) {

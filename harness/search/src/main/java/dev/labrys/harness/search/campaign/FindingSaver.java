@@ -25,9 +25,6 @@ import java.util.stream.Stream;
 public final class FindingSaver {
   private static final int INEXACT_REPEATS = 10;
 
-  /// The max number of runs without faults. A single one often misses a bug that needs none.
-  private static final int CONTROL_RUNS = 3;
-
   private final Campaign campaign;
   private final RunExecutor executor;
   private final ProgressMonitor monitor;
@@ -94,14 +91,23 @@ public final class FindingSaver {
     }
     Violation.Id id = finding.violation().id();
     Experiment failing = original.run().experiment();
-    Experiment control =
+    Experiment paced =
         failing.toBuilder().name(failing.name() + "-without-faults").plan(Plan.NONE).build();
+    // Faults make requests pile up, which exposes races that a paced load rarely has. A flood would
+    // cause outages of its own, and must not reach a cluster that others may be using.
+    List<Experiment> controls =
+        finding.violation().kind().isSafety() && failing.cluster().running().isEmpty()
+            ? List.of(paced, paced.toBuilder().rate(0).build())
+            : List.of(paced);
     monitor.log(finding.title() + ": repeating its load without faults");
     attempt(
         "not repeated without faults",
         () -> {
           int valid = 0;
-          for (int run = 0; run < CONTROL_RUNS && !deadline.isOver(); run++) {
+          for (Experiment control : controls) {
+            if (deadline.isOver()) {
+              break;
+            }
             RunResult result =
                 executor.perform(control, deadline, each -> each.violation(id).isPresent());
             if (result.violation(id).isPresent()) {
@@ -113,8 +119,8 @@ public final class FindingSaver {
           }
           if (valid > 0) {
             String hint =
-                "The same load without faults was valid in %s."
-                    .formatted(CheckResult.count(valid, "run"));
+                "Without faults, the same workload was valid in %s."
+                    .formatted(CheckResult.count(valid, "further run"));
             originals.put(
                 finding.key(),
                 new Original(original.run().withHints(List.of(hint)), original.time()));
