@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /// faults, leaders and operations alone.
 final class FactSelector {
   private static final int MAX_STEPS = 15;
-  private static final int RECENT_LEADERS = 3;
+  private static final int RECENT_LEADERS = 2;
   private static final int MAX_OPERATIONS = 4;
   private static final int MAX_FAILED_OPERATIONS = 100;
   private static final int MAX_COMPLAINTS = 3;
@@ -484,7 +484,7 @@ final class FactSelector {
                 new Fact.Loss(start.node, changes))));
   }
 
-  /// Adds the leaders that were observed by polling. Only the last few may displace a fault.
+  /// Adds the leaders that were observed by polling. Only the last two may displace a fault.
   private void addLeaders() {
     List<RunReport.LeaderTerm> terms =
         facts.report().leaderTerms().stream()
