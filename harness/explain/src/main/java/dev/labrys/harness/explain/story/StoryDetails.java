@@ -126,10 +126,6 @@ final class StoryDetails {
         deliveries.entrySet().stream()
             .map(entry -> message(entry.getKey(), entry.getValue()))
             .toList();
-    long beginNanos = beginNanos(facts.violation());
-    boolean isWithoutFaults = !facts.faults().hasBegunBy(beginNanos);
-    boolean isInAudit =
-        facts.events().start(Entry.Phase.REPLICA_AUDIT).orElse(Long.MAX_VALUE) <= beginNanos;
     return new Story(
         facts.violation(),
         facts.rule(),
@@ -138,9 +134,18 @@ final class StoryDetails {
         messages,
         notes(Predicate.not(StoryDetails::isBackground)),
         notes(StoryDetails::isBackground),
-        isWithoutFaults && isInAudit ? List.of(AUDIT_HINT) : List.of(),
+        isWithoutFaults() && isInAudit() ? List.of(AUDIT_HINT) : List.of(),
         List.of(),
-        isWithoutFaults);
+        isWithoutFaults());
+  }
+
+  private boolean isWithoutFaults() {
+    return !facts.faults().hasBegunBy(beginNanos(facts.violation()));
+  }
+
+  private boolean isInAudit() {
+    long auditNanos = facts.events().start(Entry.Phase.REPLICA_AUDIT).orElse(Long.MAX_VALUE);
+    return auditNanos <= beginNanos(facts.violation());
   }
 
   /// Returns when a violation began. A request or a start may precede the fault that spoils it, so
