@@ -34,8 +34,8 @@ public interface Links extends AutoCloseable {
   /// forwarded until the listener returns.
   default void intercept(Consumer<DirectedLink> listener) {}
 
-  /// Sets a listener for each period in which proxies in this process have held up traffic, because
-  /// they lacked processor time. It gets the start by [System#nanoTime], and the duration.
+  /// Sets a listener for how late the proxies in this process are, whatever the cause. It gets the
+  /// start of each delay by [System#nanoTime], and its duration.
   default void onLag(BiConsumer<Long, Long> listener) {}
 
   /// Returns `others` plus the capabilities of these links.

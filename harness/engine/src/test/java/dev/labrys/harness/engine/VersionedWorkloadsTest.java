@@ -49,9 +49,10 @@ final class VersionedWorkloadsTest {
   @Tag("night-random")
   void correctStoreIsValid(String workload) {
     assertThat(results(workload, VersionedStore.Bug.NONE))
-        .hasSizeGreaterThanOrEqualTo(SEEDS)
         .allSatisfy(
-            result -> assertThat(result.status()).as(result.reason()).isEqualTo(Status.VALID));
+            result -> assertThat(result.status()).as(result.reason()).isEqualTo(Status.VALID))
+        .filteredOn(result -> result.qualifier() != CheckResult.Qualifier.UNCHECKED)
+        .hasSize(SEEDS);
   }
 
   @ParameterizedTest

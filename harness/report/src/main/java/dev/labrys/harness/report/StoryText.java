@@ -49,7 +49,7 @@ public final class StoryText {
       steps.reversed().stream()
           .filter(step -> step.kind() == Story.Kind.FAULT)
           .findFirst()
-          .ifPresent(step -> out.field("preceded by", "a fault at " + brief(step)));
+          .ifPresent(step -> out.field("preceded by", brief(step)));
     }
     steps.reversed().stream()
         .filter(step -> step.kind() == Story.Kind.VIOLATION && step.input() > 0)

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// Completes the steps of a [Story] with their context, their messages and the nodes' states.
 final class StoryDetails {
   private static final String AUDIT_HINT =
-      "Only the final audit has shown this. It reads through each node, and may move the"
+      "The final audit has shown this. It reads through each node, and may move the"
           + " leadership there, which can trigger a bug as a fault does.";
 
   /// The number of moments and of printed lines that are kept on each side of a step.
