@@ -557,6 +557,7 @@
             </environmentVariables>
             <properties>
               <configurationParameters>
+                junit.jupiter.execution.timeout.threaddump.enabled=true
                 junit.jupiter.execution.parallel.enabled=true
                 junit.jupiter.execution.parallel.mode.default=same_thread
                 junit.jupiter.execution.parallel.mode.classes.default=concurrent

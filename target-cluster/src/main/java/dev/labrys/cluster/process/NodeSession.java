@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 /// session ends, as it does if this JVM is killed.
 final class NodeSession {
   private static final Script NODE = Script.of(NodeSession.class, "node.sh");
+  private static final Script START = Script.of(NodeSession.class, "start.sh");
   private static final Pattern PID = Pattern.compile("labrys pid (\\d{1,10})");
   private static final Pattern EXIT = Pattern.compile("labrys exit (\\d{1,3}) (\\d{1,18})");
   private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
@@ -56,7 +57,7 @@ final class NodeSession {
 
   /// Returns the command for a session that runs `command` in `folder`.
   static List<String> command(Path folder, List<String> command) {
-    return NODE.command(folder, ProcessGuard.guarded(command));
+    return NODE.command(ProcessGuard.guarded(START.command(folder, command)));
   }
 
   private void read() {

@@ -131,7 +131,7 @@ final class HostLeaseTest {
           .isThrownBy(() -> lease.heal(change("slow"), PATIENCE))
           .withMessageContaining("still being injected");
 
-      host.signalSession("HUP");
+      host.signalSession("TERM");
       await(() -> exists("undone"));
       Files.delete(folder.resolve("held"));
       await(() -> injection.isDone() && !Files.exists(lease.folder()));

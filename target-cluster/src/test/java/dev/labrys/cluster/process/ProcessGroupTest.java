@@ -18,6 +18,7 @@ import dev.labrys.history.record.NodeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 final class ProcessGroupTest {
   private static final NodeId N1 = NodeId.numbered(1);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(20);
 
   /// A launcher script that does not `exec` its program.
   private static final Sleeper LAUNCHER =
@@ -56,7 +58,7 @@ final class ProcessGroupTest {
 
       cluster.act(NodeAction.KILL, N1);
 
-      program.onExit().join();
+      assertThat(program.onExit()).succeedsWithin(EXIT_TIMEOUT);
       assertThat(cluster.state(N1)).isEqualTo(NodeState.STOPPED);
       assertThat(cluster.log(N1).orElseThrow()).hasContent("READY");
     }
@@ -69,7 +71,7 @@ final class ProcessGroupTest {
       program = program();
     }
 
-    program.onExit().join();
+    assertThat(program.onExit()).succeedsWithin(EXIT_TIMEOUT);
   }
 
   @Test
@@ -94,7 +96,7 @@ final class ProcessGroupTest {
 
       Files.writeString(folder.resolve("run/n1/gate"), "go\n");
 
-      program.onExit().join();
+      assertThat(program.onExit()).succeedsWithin(EXIT_TIMEOUT);
       assertThat(cluster.state(N1)).isEqualTo(NodeState.STOPPED);
     }
   }
@@ -151,9 +153,9 @@ final class ProcessGroupTest {
         KillableRunner.start(folder.resolve("run"), ProcessOptions.Network.LOOPBACK, LAUNCHER);
     ProcessHandle program = program();
 
-    runner.destroyForcibly().onExit().join();
+    assertThat(runner.destroyForcibly().onExit()).succeedsWithin(EXIT_TIMEOUT);
 
-    program.onExit().join();
+    assertThat(program.onExit()).succeedsWithin(EXIT_TIMEOUT);
   }
 
   /// A guard that is paused with its node would never end it.
@@ -173,7 +175,7 @@ final class ProcessGroupTest {
 
     process.cleanUp();
 
-    node.onExit().join();
+    assertThat(node.onExit()).succeedsWithin(EXIT_TIMEOUT);
   }
 
   /// `kill` interprets -1 as all processes. The test uses a harmless signal.
@@ -198,7 +200,7 @@ final class ProcessGroupTest {
       assertThat(ProcessStat.read(Path.of("/proc/" + program.pid())).map(ProcessStat::state))
           .contains("T");
       cluster.act(NodeAction.KILL, N1);
-      program.onExit().join();
+      assertThat(program.onExit()).succeedsWithin(EXIT_TIMEOUT);
     }
   }
 }
