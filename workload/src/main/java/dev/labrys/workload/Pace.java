@@ -25,6 +25,15 @@ public interface Pace {
     return (dueNanos, random) -> dueNanos + (long) (-mean * Math.log(1 - random.nextDouble()));
   }
 
+  /// Returns bursts of simultaneous actions, with a mean rate of `perSecond`. There are at least
+  /// ten bursts per second on average, or else single actions, so that long gaps hide no outage.
+  static Pace bursts(double perSecond) {
+    double meanSize = Math.clamp(perSecond / 10, 1, 5);
+    Pace starts = poisson(perSecond / meanSize);
+    return (dueNanos, random) ->
+        random.nextDouble(meanSize) < 1 ? starts.after(dueNanos, random) : dueNanos;
+  }
+
   private static long gap(double perSecond) {
     if (!(perSecond > 0) || Double.isInfinite(perSecond)) {
       throw new IllegalArgumentException("rate must be positive, not " + perSecond);

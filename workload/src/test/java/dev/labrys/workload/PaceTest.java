@@ -2,6 +2,7 @@ package dev.labrys.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.labrys.cluster.Action;
 import dev.labrys.history.Seed;
@@ -9,6 +10,8 @@ import dev.labrys.history.Value;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class PaceTest {
   private static final long SECOND = 1_000_000_000L;
@@ -35,6 +38,16 @@ final class PaceTest {
             .count();
 
     assertThat(longer).isBetween(7_000L, 7_700L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 1", "20, 2", "200, 5"})
+  void burstsKeepTheRateAndGrowWithIt(double rate, double size) {
+    List<Long> times = times(Pace.bursts(rate), 20_000);
+
+    assertThat(1_000.0 * times.size() / times.getLast()).isCloseTo(rate, withinPercentage(10));
+    assertThat((double) times.size() / times.stream().distinct().count())
+        .isCloseTo(size, withinPercentage(10));
   }
 
   @Test

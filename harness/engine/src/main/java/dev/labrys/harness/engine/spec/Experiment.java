@@ -2,6 +2,7 @@ package dev.labrys.harness.engine.spec;
 
 import dev.labrys.checker.run.review.Check;
 import dev.labrys.cluster.Client;
+import dev.labrys.cluster.Deployment;
 import dev.labrys.cluster.config.InvalidInputException;
 import dev.labrys.harness.systemfile.settings.TestSetting;
 import dev.labrys.harness.systemfile.settings.TestSettings;
@@ -241,8 +242,13 @@ public record Experiment(
     }
   }
 
-  /// Limits `work` to the configured rate.
+  /// Limits `work` to the configured rate. A healthy real server answers so quickly that requests
+  /// would rarely overlap, and its races would stay hidden, unless they come in bursts.
   public Generator paced(Generator work) {
-    return load.rate() == 0 ? work : work.paced(Pace.poisson(load.rate()));
+    if (load.rate() == 0) {
+      return work;
+    }
+    boolean isSimulated = cluster.deployment() == Deployment.SIMULATION;
+    return work.paced(isSimulated ? Pace.poisson(load.rate()) : Pace.bursts(load.rate()));
   }
 }

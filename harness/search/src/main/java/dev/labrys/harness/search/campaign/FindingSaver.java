@@ -1,7 +1,6 @@
 package dev.labrys.harness.search.campaign;
 
 import dev.labrys.checker.Status;
-import dev.labrys.checker.result.CheckResult;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.Experiment;
@@ -24,6 +23,8 @@ import java.util.stream.Stream;
 /// fails, so errors are only logged. This class is thread-safe.
 public final class FindingSaver {
   private static final int INEXACT_REPEATS = 10;
+  private static final String VALID_WITHOUT_FAULTS =
+      "One further run, with the same load but without faults, was valid.";
 
   private final Campaign campaign;
   private final RunExecutor executor;
@@ -91,39 +92,19 @@ public final class FindingSaver {
     }
     Violation.Id id = finding.violation().id();
     Experiment failing = original.run().experiment();
-    Experiment paced =
+    Experiment control =
         failing.toBuilder().name(failing.name() + "-without-faults").plan(Plan.NONE).build();
-    // Faults make requests pile up, which exposes races that a paced load rarely has. A flood would
-    // cause outages of its own, and must not reach a cluster that others may be using.
-    List<Experiment> controls =
-        finding.violation().kind().isSafety() && failing.cluster().running().isEmpty()
-            ? List.of(paced, paced.toBuilder().rate(0).build())
-            : List.of(paced);
     monitor.log(finding.title() + ": repeating its load without faults");
     attempt(
         "not repeated without faults",
         () -> {
-          int valid = 0;
-          for (Experiment control : controls) {
-            if (deadline.isOver()) {
-              break;
-            }
-            RunResult result =
-                executor.perform(control, deadline, each -> each.violation(id).isPresent());
-            if (result.violation(id).isPresent()) {
-              shrunk.put(finding.key(), Reproduction.write(executor, control, finding.violation()));
-              attach(finding);
-              return;
-            }
-            valid += result.conclusion().status() == Status.VALID ? 1 : 0;
-          }
-          if (valid > 0) {
-            String hint =
-                "Without faults, the same workload was valid in %s."
-                    .formatted(CheckResult.count(valid, "further run"));
-            originals.put(
-                finding.key(),
-                new Original(original.run().withHints(List.of(hint)), original.time()));
+          RunResult result =
+              executor.perform(control, deadline, each -> each.violation(id).isPresent());
+          if (result.violation(id).isPresent()) {
+            shrunk.put(finding.key(), Reproduction.write(executor, control, finding.violation()));
+          } else if (result.conclusion().status() == Status.VALID) {
+            Reproduction hinted = original.run().withHints(List.of(VALID_WITHOUT_FAULTS));
+            originals.put(finding.key(), new Original(hinted, original.time()));
           }
           attach(finding);
         });
