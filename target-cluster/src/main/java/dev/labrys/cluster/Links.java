@@ -66,6 +66,9 @@ public interface Links extends AutoCloseable {
   Address between(Party from, NodeId to, Address upstream, String host, int port)
       throws IOException;
 
+  /// Waits until the proxies in front of a node that has just been launched try to reach it again.
+  default void awaitReconnected(NodeId node) throws IOException {}
+
   /// Sets the state of all links. See [Cluster#network].
   void set(Map<DirectedLink, LinkState> states) throws IOException;
 

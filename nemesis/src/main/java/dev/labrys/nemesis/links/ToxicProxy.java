@@ -3,6 +3,7 @@ package dev.labrys.nemesis.links;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.Links;
+import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.host.TryAll;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
@@ -27,6 +28,10 @@ import java.util.Optional;
 /// its connections.
 final class ToxicProxy {
   private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(3);
+
+  /// Longer than the longest interval at which Linux retransmits a SYN by default.
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(70);
+
   private static final Duration CUT_LATENCY = Duration.ofDays(3650);
 
   private final ToxiproxyServer server;
@@ -98,6 +103,18 @@ final class ToxicProxy {
 
   void delete() throws IOException {
     server.delete(name);
+  }
+
+  /// Waits until the proxy accepts connections, and closes those that it has.
+  ///
+  /// Toxiproxy accepts none while it connects to its upstream. The address of a stopped container
+  /// does not answer, so that can last until the next retransmission, many seconds after a restart.
+  /// A request to disable the proxy returns only then.
+  void awaitAccepting() throws IOException {
+    isEnabled = false;
+    Await.retry(CONNECT_TIMEOUT, () -> server.setEnabled(name, false));
+    server.setEnabled(name, true);
+    isEnabled = true;
   }
 
   /// Sets the state of both directions. An empty state means no impairment.

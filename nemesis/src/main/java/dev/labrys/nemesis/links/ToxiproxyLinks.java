@@ -133,6 +133,15 @@ public final class ToxiproxyLinks implements Links {
     }
   }
 
+  @Override
+  public synchronized void awaitReconnected(NodeId node) throws IOException {
+    for (Map.Entry<Route, ToxicProxy> proxy : proxies.entrySet()) {
+      if (proxy.getKey().to().equals(new Party.Member(node))) {
+        proxy.getValue().awaitAccepting();
+      }
+    }
+  }
+
   /// Applies the states to all links, continuing after failures.
   @Override
   public synchronized void set(Map<DirectedLink, LinkState> linkStates) throws IOException {

@@ -3,14 +3,21 @@ package dev.labrys.nemesis.links;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Capabilities;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.DirectedLink;
 import dev.labrys.cluster.LinkState;
 import dev.labrys.cluster.Links;
+import dev.labrys.cluster.host.Await;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +50,29 @@ final class ToxiproxyLinksTest extends LinksContract {
 
     assertThatThrownBy(() -> connection(CLIENTS, N1))
         .hasMessageContaining("cannot reach the Toxiproxy server at 127.0.0.1:");
+  }
+
+  /// A listener whose backlog is full drops SYNs, like the address of a stopped container.
+  @Test
+  void waitsForAProxyThatIsStillConnectingToItsNode() throws IOException {
+    try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Socket _ = new Socket(LOOPBACK, node.getLocalPort());
+        Socket _ = new Socket(LOOPBACK, node.getLocalPort())) {
+      Address proxy =
+          links.between(CLIENTS, N1, new Address(LOOPBACK, node.getLocalPort()), LOOPBACK);
+      open.add(new Socket(proxy.host(), proxy.port()));
+      // Nothing shows when the proxy has sent its first SYN.
+      Await.sleep(Duration.ofMillis(300));
+      open.addAll(List.of(node.accept(), node.accept()));
+
+      links.awaitReconnected(N1);
+
+      node.setSoTimeout(1);
+      open.add(node.accept());
+      node.setSoTimeout(60_000);
+      open.add(new Socket(proxy.host(), proxy.port()));
+      open.add(node.accept());
+    }
   }
 
   private static Proxy proxyToN1(ToxiproxyClient otherClient) throws IOException {

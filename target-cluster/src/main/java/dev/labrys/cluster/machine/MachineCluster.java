@@ -173,7 +173,9 @@ public abstract class MachineCluster<N extends MachineNode>
 
   /// Starts a node and waits until it is ready.
   protected final void startNode(NodeId node) throws IOException {
-    awaitReady(node, launch(node));
+    Readiness ready = launch(node);
+    options.links().awaitReconnected(node);
+    awaitReady(node, ready);
   }
 
   /// Waits until a node that has been launched is ready.
