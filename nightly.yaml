@@ -28,3 +28,4 @@ known:
   - {finding: incomplete-event, version: 3.7.5, issue: docs/findings/etcd/missing-prev-kv.md}
   # A hunt may still combine leases with pauses.
   - {finding: early-expiry, faults: [pause], issue: docs/findings/etcd/early-expiry.md}
+  - {finding: stuck-replica, faults: [disk-stall], version: 3.7.5, issue: docs/findings/etcd/repeated-probe.md}
