@@ -179,6 +179,7 @@ public final class EmbeddedProxies implements Links {
   /// Closes all proxies and their connections.
   @Override
   public synchronized void close() {
+    proxies.values().forEach(Proxy::stopListening);
     proxies.clear();
     loops.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
   }

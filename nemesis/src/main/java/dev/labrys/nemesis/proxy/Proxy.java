@@ -44,6 +44,7 @@ final class Proxy {
   private final Function<DirectedLink, LinkMeter> meters;
   private Map<DirectedLink, LinkState> states = Map.of();
   private int port;
+  private @Nullable Channel listener;
 
   /// @param inbound the link from the party that connects to the node
   /// @param onData is called when data arrives, before that data is forwarded
@@ -92,6 +93,14 @@ final class Proxy {
           bound.cause());
     }
     port = address.getPort();
+    listener = bound.channel();
+  }
+
+  /// Stops accepting connections. Netty logs a warning for one that arrives during its shutdown.
+  void stopListening() {
+    if (listener != null) {
+      ChannelFuture _ = listener.close().awaitUninterruptibly();
+    }
   }
 
   int port() {

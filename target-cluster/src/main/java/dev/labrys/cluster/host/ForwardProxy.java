@@ -58,6 +58,7 @@ public final class ForwardProxy implements Closeable {
   private final AtomicInteger connections = new AtomicInteger();
   private final Function<String, Optional<Address>> route;
   private final Duration timeout;
+  private final Channel listener;
   private final Address address;
 
   /// Opens a proxy.
@@ -97,11 +98,12 @@ public final class ForwardProxy implements Closeable {
                 })
             .bind(host, 0)
             .awaitUninterruptibly();
+    this.listener = bound.channel();
     if (!bound.isSuccess()) {
       close();
       throw new IOException("a proxy can't listen on " + host, bound.cause());
     }
-    InetSocketAddress local = (InetSocketAddress) bound.channel().localAddress();
+    InetSocketAddress local = (InetSocketAddress) listener.localAddress();
     this.address = new Address(local.getAddress().getHostAddress(), local.getPort());
   }
 
@@ -118,6 +120,8 @@ public final class ForwardProxy implements Closeable {
   /// Closes all connections.
   @Override
   public void close() {
+    // Netty logs a warning for a connection that arrives during its shutdown.
+    ChannelFuture _ = listener.close().awaitUninterruptibly();
     loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
   }
 

@@ -111,10 +111,10 @@ public final class HuntCommand implements Callable<Integer> {
       names = {"-p", "--parallel"},
       paramLabel = "N",
       description =
-          "Max number of concurrent runs. A further real cluster starts only while there are"
-              + " idle CPUs. Default: one per CPU in simulation; otherwise "
+          "Number of concurrent runs. Default: one per CPU in simulation; otherwise as many as"
+              + " the idle CPUs allow, up to "
               + RealDriver.CLUSTERS_PER_CPU
-              + " per CPU, at most "
+              + " per CPU and "
               + RealDriver.MAX_CLUSTERS
               + " in all; one on a running cluster.")
   private @Nullable Integer parallel;

@@ -72,7 +72,7 @@ final class Batch {
         Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("campaign-", 0).factory())) {
       List<CompletableFuture<Void>> workers = new ArrayList<>();
       for (int number = 0; number < executor.parallel(); number++) {
-        boolean isSpare = number > 0 && !executor.has(Guarantee.VIRTUAL_TIME);
+        boolean isSpare = number > 0 && executor.awaitsIdleProcessors();
         workers.add(CompletableFuture.runAsync(() -> work(isSpare), threads));
       }
       report(workers, listener);

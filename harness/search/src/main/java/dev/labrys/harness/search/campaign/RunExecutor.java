@@ -59,6 +59,7 @@ public final class RunExecutor {
   private final PatchedReplayer replayer;
   private final Triage triage;
   private volatile boolean endsAtViolation = true;
+  private volatile boolean awaitsIdleProcessors = true;
 
   /// Creates an executor with at most one run per processor.
   public RunExecutor(Path parent, Drivers drivers, ClusterPlan cluster) {
@@ -100,6 +101,16 @@ public final class RunExecutor {
   public RunExecutor endingAtViolation(boolean enabled) {
     endsAtViolation = enabled;
     return this;
+  }
+
+  /// Sets whether each real run but the first waits for idle processors, as it does by default.
+  public RunExecutor awaitingIdleProcessors(boolean enabled) {
+    awaitsIdleProcessors = enabled;
+    return this;
+  }
+
+  boolean awaitsIdleProcessors() {
+    return awaitsIdleProcessors && !has(Guarantee.VIRTUAL_TIME);
   }
 
   /// Returns how many runs on `cluster` this machine can perform at once.
