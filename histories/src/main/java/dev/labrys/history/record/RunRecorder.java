@@ -137,14 +137,20 @@ public final class RunRecorder implements Closeable {
     record(new Entry.Finished(count.get(), nodeEvents));
   }
 
-  /// Returns the record so far.
-  ///
-  /// @throws IllegalStateException if it is written to files; see [RunRecord#read]
+  /// Returns the record so far, without the events of nodes if it is in memory.
   public RunRecord toRecord() {
-    if (destination instanceof Memory(RunHistory.Builder history)) {
-      return new RunRecord(history.build(), events, Optional.empty());
-    }
-    throw new IllegalStateException("the record is not in memory");
+    return switch (destination) {
+      case Memory(RunHistory.Builder history) ->
+          new RunRecord(history.build(), events, Optional.empty());
+      case Disk(RunFiles files) -> {
+        recorder.flush();
+        try {
+          yield RunRecord.read(files);
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    };
   }
 
   private void closeEventFile() throws IOException {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// `labrys run` with a system that a file describes.
 @Tag("night-clusters")
@@ -191,6 +192,26 @@ final class SystemFileRunTest {
   @Test
   void writeThatIsNotYetVisibleIsNotLost() throws IOException {
     replace(FILE, "status: false", "level: serializable");
+    delayVisibility();
+
+    CommandLineResult result = run();
+
+    assertThat(result.out()).as(result.err()).startsWith("VALID");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void staleReadsOfALinearizableStoreAreNotCalledLostWrites(boolean failsFast) throws IOException {
+    delayVisibility();
+
+    CommandLineResult result = failsFast ? run("--fail-fast") : run();
+
+    assertThat(result.exitCode()).as("%s", result).isOne();
+    assertThat(result.out()).doesNotContainIgnoringCase("lost write");
+  }
+
+  /// Makes each write invisible for two seconds.
+  private void delayVisibility() throws IOException {
     replace("mystore/node.py", "values = {}\n", "import time\nvalues = {}\nreplaced = []\n");
     replace(
         "mystore/node.py",
@@ -203,10 +224,6 @@ final class SystemFileRunTest {
                     if other == key and when > time.monotonic() - 2:
                         return "ok " + old
         """);
-
-    CommandLineResult result = run();
-
-    assertThat(result.out()).as(result.err()).startsWith("VALID");
   }
 
   @ParameterizedTest

@@ -362,7 +362,9 @@ public final class Run {
         progress.step("auditing the data");
         List<Action> reads = new ArrayList<>(clients.finalReads().toList());
         reads.addAll(preloading.sample());
-        Audit.Load load = new Audit.Load(clients, reads, completions.get(), context::isStopped);
+        Audit.Load load =
+            new Audit.Load(
+                clients, reads, completions.get(), context::isStopped, context::isCancelled);
         new Audit(experiment, cluster, connector, recorder, timeline, clock, load).perform();
       }
       // The simulator carries all messages itself.

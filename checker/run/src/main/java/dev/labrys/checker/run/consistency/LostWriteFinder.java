@@ -121,6 +121,13 @@ public final class LostWriteFinder {
         && operation.returnTime() <= step.nanos();
   }
 
+  /// Returns whether the final reads of the cluster lack an acknowledged write.
+  public static boolean lacksWrites(RunRecord record) {
+    return record.setup().checks().stream()
+        .anyMatch(
+            spec -> new LostWriteFinder(record, spec.model()).inCluster().findAny().isPresent());
+  }
+
   /// Returns the writes that the local reads of `node` lack, although the cluster has them.
   public static List<LostWrite> locally(RunRecord record, String node) {
     return record.setup().checks().stream()
@@ -166,8 +173,14 @@ public final class LostWriteFinder {
         .orElse(loss);
   }
 
+  /// Returns the writes that the last round of final reads lacks.
   private Stream<LostWrite> inCluster() {
-    long fromNanos = record.events().start(Entry.Phase.FINAL_READS).orElse(Operation.NEVER_TIME);
+    long fromNanos =
+        record.events().all(Entry.PhaseStarted.class).stream()
+            .filter(start -> start.entry().phase() == Entry.Phase.FINAL_READS)
+            .mapToLong(Timed::nanos)
+            .max()
+            .orElse(Operation.NEVER_TIME);
     return find("", operations.stream().filter(each -> each.callTime() >= fromNanos));
   }
 

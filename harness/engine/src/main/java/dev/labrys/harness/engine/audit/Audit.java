@@ -2,6 +2,7 @@ package dev.labrys.harness.engine.audit;
 
 import dev.labrys.checker.isolation.Level;
 import dev.labrys.checker.run.audit.ReplicaAuditCheck;
+import dev.labrys.checker.run.consistency.LostWriteFinder;
 import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Capability;
 import dev.labrys.cluster.Client;
@@ -48,7 +49,8 @@ import java.util.stream.IntStream;
 /// serves say nothing about the data of a follower. The audit closes both gaps, on new connections
 /// from a [Connector]:
 ///
-/// 1. It performs the final reads of the workload on the cluster. They are part of the history.
+/// 1. It performs the final reads of the workload on the cluster. They are part of the history. If
+///    they lack a write, it repeats them after a recovery bound, because that may only be late.
 /// 2. It probes the running nodes, and leaves those that hang out of the later steps.
 /// 3. If the system has local reads, it reads each replica until that agrees with the cluster or
 ///    stops catching up. Local reads may be stale, so they are recorded outside the history.
@@ -99,8 +101,13 @@ public final class Audit {
   /// @param clients the client pool of the load, which is closed
   /// @param operations the number of its operations
   /// @param isStopped whether the run should end early, and so skip the replicas
+  /// @param isCancelled whether that is because its result is no longer awaited
   public record Load(
-      ClientPool clients, List<Action> finalReads, long operations, BooleanSupplier isStopped) {}
+      ClientPool clients,
+      List<Action> finalReads,
+      long operations,
+      BooleanSupplier isStopped,
+      BooleanSupplier isCancelled) {}
 
   public Audit(
       Experiment experiment,
@@ -135,17 +142,22 @@ public final class Audit {
   }
 
   public void perform() throws InterruptedException {
-    boolean isVisible =
-        experiment.workload().level().filter(Level::permitsStaleReads).isEmpty()
-            || awaitVisibility();
+    boolean permitsStaleReads =
+        experiment.workload().level().filter(Level::permitsStaleReads).isPresent();
+    boolean isVisible = !permitsStaleReads || awaitVisibility();
     recorder.record(new Entry.PhaseStarted(Entry.Phase.FINAL_READS));
     if (!isVisible) {
       return;
     }
-    ReadBack all =
-        new ReadBack(load.finalReads(), retryBudget(1))
-            .continuing(experiment.workload(), load.operations())
-            .perform(this::connectToCluster);
+    ReadBack all = readCluster(load.finalReads());
+    // A system may also serve stale reads against its promise.
+    if (!permitsStaleReads && LostWriteFinder.lacksWrites(recorder.toRecord())) {
+      recorder.record(new Entry.PhaseStarted(Entry.Phase.FINAL_READS));
+      if (!awaitVisibility()) {
+        return;
+      }
+      all = readCluster(load.finalReads().stream().filter(read -> !read.isWrite()).toList());
+    }
     recorder.record(all.toEntry(AuditStep.CLUSTER, ""));
     if (all.isComplete() && cluster.nodes().size() > 1 && !load.isStopped().getAsBoolean()) {
       expected.putAll(all.outputs());
@@ -158,14 +170,24 @@ public final class Audit {
     }
   }
 
+  private ReadBack readCluster(List<Action> reads) throws InterruptedException {
+    return new ReadBack(reads, retryBudget(1))
+        .continuing(experiment.workload(), load.operations())
+        .perform(this::connectToCluster);
+  }
+
   /// Lets a recovery bound pass, so that a write that is not yet visible is not taken for lost.
-  /// Returns false if the run is stopped first.
+  /// Returns false if the run is cancelled first.
   private boolean awaitVisibility() throws InterruptedException {
-    RetryBudget budget = retryBudget(1).until(load.isStopped());
+    RetryBudget budget =
+        new RetryBudget(
+            events, timeline, clock, load.isCancelled(), events.setup().recoveryNanos());
     while (budget.awaitRetry()) {
       // The budget is extended if the host stalls.
     }
-    return !load.isStopped().getAsBoolean();
+    // The time of a stopped run begins anew.
+    deadlineNanos.set(timeline.nowNanos() + timeout(experiment).toNanos());
+    return !load.isCancelled().getAsBoolean();
   }
 
   private void auditReplicas() throws InterruptedException {

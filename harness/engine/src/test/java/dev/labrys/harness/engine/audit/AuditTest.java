@@ -64,6 +64,7 @@ final class AuditTest {
   private Experiment experiment = Samples.simulated("register", "kill", 1);
   private boolean toleratesCorruption;
   private boolean isStopped;
+  private boolean isCancelled;
 
   /// Writes its own number to each key.
   private record Writes() implements KeyedScript {
@@ -147,7 +148,8 @@ final class AuditTest {
             recorder,
             cluster,
             cluster::advance,
-            new Audit.Load(clients, clients.finalReads().toList(), KEYS, () -> isStopped))
+            new Audit.Load(
+                clients, clients.finalReads().toList(), KEYS, () -> isStopped, () -> isCancelled))
         .perform();
     cluster.advance(SECOND);
     RunRecord record = recorder.toRecord();
@@ -191,7 +193,7 @@ final class AuditTest {
   }
 
   @Test
-  void stoppedRunDoesNotReadBeforeItsWritesMustBeVisible(@TempDir Path folder) throws Exception {
+  void cancelledRunDoesNotReadBeforeItsWritesMustBeVisible(@TempDir Path folder) throws Exception {
     Path file =
         Files.writeString(
             folder.resolve("store.yaml"),
@@ -204,8 +206,31 @@ final class AuditTest {
     ClusterPlan plan = new ClusterPlan(file.toString(), Deployment.PROCESSES, 3, Settings.NONE);
     experiment = experiment.toBuilder().cluster(plan).build();
     isStopped = true;
+    isCancelled = true;
 
     audit(_ -> {}).assertAudit(Status.INCONCLUSIVE, "the run ended during the final reads");
+  }
+
+  @Test
+  void cancelledRunDoesNotCallAMissingWriteLost() throws InterruptedException {
+    isStopped = true;
+    isCancelled = true;
+
+    audit(_ -> cluster.n1.values.remove(7L)).assertViolation("stale read: key 7");
+  }
+
+  @Test
+  void runThatEndsAtAViolationTellsALostWriteFromALateOne() throws InterruptedException {
+    isStopped = true;
+
+    Audited audited =
+        audit(_ -> {
+          cluster.n1.values.remove(7L);
+          Value late = cluster.n1.values.remove(9L);
+          cluster.at(cluster.nowNanos() + 4 * SECOND, () -> cluster.n1.values.put(9L, late));
+        });
+
+    audited.assertLost("", 7L);
   }
 
   @Test
