@@ -243,6 +243,7 @@ final class FalsePassTest {
 
     assertThat(result.exitCode()).as(result.out() + result.err()).isEqualTo(1);
     assertThat(result.out())
-        .contains("the hash of n1 differs from that of n2", "read locally and compared by hash");
+        .contains("the hash of n1 differs from that of n2", "read locally and compared by hash")
+        .contains("The final audit has shown this.");
   }
 }

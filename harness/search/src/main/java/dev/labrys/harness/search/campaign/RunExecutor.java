@@ -96,8 +96,8 @@ public final class RunExecutor {
     this.triage = new Triage(cluster.tested().bugs(), replayer);
   }
 
-  /// Sets whether a real run may end at its first violation, as it does by default. It then skips
-  /// the final reads, which tell a lost write from a stale read.
+  /// Sets whether a real run may end at its first violation, as it does by default. It then cuts
+  /// the final reads short, and does not audit the replicas.
   public RunExecutor endingAtViolation(boolean enabled) {
     endsAtViolation = enabled;
     return this;
@@ -131,7 +131,7 @@ public final class RunExecutor {
       return inMemory.get();
     }
     RunFolder folder = RunFolder.create(parent, experiment.name(), Instant.now());
-    // Without the final reads, a lost write could be taken for a known stale read.
+    // Without the whole audit, a lost write could be taken for a known stale read.
     Run run =
         Run.of(experiment, folder, drivers)
             .endingAtViolation(
