@@ -50,7 +50,7 @@ import java.util.stream.IntStream;
 /// from a [Connector]:
 ///
 /// 1. It performs the final reads of the workload on the cluster. They are part of the history. If
-///    they lack a write, it repeats them after a recovery bound, because that may only be late.
+///    they lack a write, it repeats them after a recovery bound, in case the write is only late.
 /// 2. It probes the running nodes, and leaves those that hang out of the later steps.
 /// 3. If the system has local reads, it reads each replica until that agrees with the cluster or
 ///    stops catching up. Local reads may be stale, so they are recorded outside the history.
@@ -101,7 +101,7 @@ public final class Audit {
   /// @param clients the client pool of the load, which is closed
   /// @param operations the number of its operations
   /// @param isStopped whether the run should end early, and so skip the replicas
-  /// @param isCancelled whether that is because its result is no longer awaited
+  /// @param isCancelled whether the run was stopped from outside, rather than by a violation
   public record Load(
       ClientPool clients,
       List<Action> finalReads,
@@ -185,7 +185,7 @@ public final class Audit {
     while (budget.awaitRetry()) {
       // The budget is extended if the host stalls.
     }
-    // The time of a stopped run begins anew.
+    // Restart the deadline: a run that has stopped at a violation may have passed it by waiting.
     deadlineNanos.set(timeline.nowNanos() + timeout(experiment).toNanos());
     return !load.isCancelled().getAsBoolean();
   }
