@@ -45,7 +45,7 @@ start:
   - "{commit-log-count}"
   - "{all}"
 # ZooKeeper uses one port for leader election and another for replication.
-member-format: "server.{number}={id}:{dial-port}:{election-port}"
+member-format: "server.{number}={dial}:{election-port}"
 ports: [election]
 addresses: common
 election-timeout: 1200ms

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,14 +54,38 @@ final class ReadyMadeSystemsTest {
         .toList();
   }
 
+  static List<String> servers() {
+    return systems().stream()
+        .filter(name -> Systems.named(name).deployments().contains(Deployment.PROCESSES))
+        .toList();
+  }
+
   @ParameterizedTest
   @MethodSource("systems")
   @Timeout(600)
-  void passesAShortRun(String system) {
-    CommandLineResult run = run(system);
+  void passesAShortRun(String system) throws Exception {
+    assertPasses(() -> CommandLineResult.in(folder, shortRun(system)));
+  }
+
+  /// There, the names of the nodes don't resolve, and a server has only the files that were copied.
+  @ParameterizedTest
+  @MethodSource("servers")
+  @Timeout(600)
+  void passesAShortRunOnSshHosts(String system) throws Exception {
+    try (Hosts hosts = Hosts.start(folder)) {
+      assertPasses(() -> {
+        Process run = hosts.labrys(shortRun(system, "--hosts", hosts.all("admin@%2$s")));
+        String output = Hosts.output(run);
+        return new CommandLineResult(run.waitFor(), output, "");
+      });
+    }
+  }
+
+  private static void assertPasses(Callable<CommandLineResult> command) throws Exception {
+    CommandLineResult run = command.call();
     // An inconclusive run blames the machine, not the system.
     for (int attempt = 1; attempt < MAX_ATTEMPTS && run.exitCode() == INCONCLUSIVE; attempt++) {
-      run = run(system);
+      run = command.call();
     }
 
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
@@ -131,7 +156,7 @@ final class ReadyMadeSystemsTest {
     return trace;
   }
 
-  private CommandLineResult run(String system) {
+  private static String[] shortRun(String system, String... more) {
     String options =
         "run --nodes %d --faults none --time 3s --clients 3 --rate 50 --seed 1"
             .formatted(Systems.named(system).sizeNearestTo(3));
@@ -148,6 +173,7 @@ final class ReadyMadeSystemsTest {
     if (SETTINGS.containsKey(system)) {
       arguments.addAll(List.of("--set", SETTINGS.get(system)));
     }
-    return CommandLineResult.in(folder, arguments.toArray(String[]::new));
+    arguments.addAll(List.of(more));
+    return arguments.toArray(String[]::new);
   }
 }
