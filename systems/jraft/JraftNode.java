@@ -387,12 +387,9 @@ final class JraftNode extends StateMachineAdapter implements KeyValues.Replica {
     node.snapshot(_ -> {});
   }
 
-  /// With common addresses, the name of a node is its host name.
+  /// The nodes are named `n1`, `n2` and so on, in the order of `all`.
   private PeerId peer(String name) {
-    return all.getPeers().stream()
-        .filter(peer -> peer.getIp().equals(name))
-        .findFirst()
-        .orElseThrow();
+    return all.getPeers().get(Integer.parseInt(name.substring(1)) - 1);
   }
 
   private static void requireOk(Status status) throws IOException {

@@ -7,6 +7,13 @@ interface="{$(echo "$2" | tr . ,)}"
 port=$3
 shift 3
 
+# The launchers from conda-forge contain the path of their installation, which differs on an SSH host.
+libraries=${program%/bin/*}/env/lib
+if [ -d "$libraries/rabbitmq" ]; then
+  export ERL_ROOTDIR="$libraries/erlang"
+  program=$libraries/rabbitmq/sbin/rabbitmq-server
+fi
+
 # The module is compiled here, because only the node's own Erlang release is sure to load it.
 if [ ! -s static_epmd.beam ]; then
   ERL_FLAGS='' erlc "$(dirname "$0")/static_epmd.erl"

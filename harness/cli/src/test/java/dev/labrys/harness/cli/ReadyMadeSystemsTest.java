@@ -23,9 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,11 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// faults, because these would expose the known bugs of some systems.
 @Tag("night-systems")
 final class ReadyMadeSystemsTest {
-  private static final int INCONCLUSIVE = 4;
-  private static final int MAX_ATTEMPTS = 3;
-  private static final Map<String, String> SETTINGS =
-      Map.of("maelstrom", "bin=python3 {here}/single_copy.py");
-
   @TempDir private Path folder;
 
   /// `-Dsystems=REGEX` selects some of them.
@@ -54,42 +47,11 @@ final class ReadyMadeSystemsTest {
         .toList();
   }
 
-  static List<String> servers() {
-    return systems().stream()
-        .filter(name -> Systems.named(name).deployments().contains(Deployment.PROCESSES))
-        .toList();
-  }
-
   @ParameterizedTest
   @MethodSource("systems")
   @Timeout(600)
-  void passesAShortRun(String system) throws Exception {
-    assertPasses(() -> CommandLineResult.in(folder, shortRun(system)));
-  }
-
-  /// There, the names of the nodes don't resolve, and a server has only the files that were copied.
-  @ParameterizedTest
-  @MethodSource("servers")
-  @Timeout(600)
-  void passesAShortRunOnSshHosts(String system) throws Exception {
-    try (Hosts hosts = Hosts.start(folder)) {
-      assertPasses(() -> {
-        Process run = hosts.labrys(shortRun(system, "--hosts", hosts.all("admin@%2$s")));
-        String output = Hosts.output(run);
-        return new CommandLineResult(run.waitFor(), output, "");
-      });
-    }
-  }
-
-  private static void assertPasses(Callable<CommandLineResult> command) throws Exception {
-    CommandLineResult run = command.call();
-    // An inconclusive run blames the machine, not the system.
-    for (int attempt = 1; attempt < MAX_ATTEMPTS && run.exitCode() == INCONCLUSIVE; attempt++) {
-      run = command.call();
-    }
-
-    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
-    assertThat(run.out()).containsPattern("\\b[1-9][\\d,]* ok\\b");
+  void passesAShortRun(String system) throws IOException {
+    ShortRun.assertPasses(system, arguments -> CommandLineResult.in(folder, arguments));
   }
 
   @ParameterizedTest
@@ -154,26 +116,5 @@ final class ReadyMadeSystemsTest {
     Samples.DRIVERS.of(experiment.cluster()).simulated().orElseThrow().stopIdleProcesses();
     assertThat(conclusion.status()).as("%s", conclusion.reasons()).isEqualTo(Status.VALID);
     return trace;
-  }
-
-  private static String[] shortRun(String system, String... more) {
-    String options =
-        "run --nodes %d --faults none --time 3s --clients 3 --rate 50 --seed 1"
-            .formatted(Systems.named(system).sizeNearestTo(3));
-    List<String> arguments = new ArrayList<>(List.of(options.split(" ", -1)));
-    arguments.add(system);
-    if (Systems.named(system).defaultWorkload().equals("mixed")) {
-      // Three seconds are too short to cover all of its models.
-      arguments.addAll(List.of("--workload", "cas-register"));
-    }
-    if (Systems.named(system).defaultWorkload().equals("work-queue")) {
-      // The first requests create the queue, which can take seconds on a busy machine.
-      arguments.set(arguments.indexOf("3s"), "6s");
-    }
-    if (SETTINGS.containsKey(system)) {
-      arguments.addAll(List.of("--set", SETTINGS.get(system)));
-    }
-    arguments.addAll(List.of(more));
-    return arguments.toArray(String[]::new);
   }
 }
