@@ -1,11 +1,9 @@
 package dev.labrys.harness.search.campaign;
 
-import com.sun.management.OperatingSystemMXBean;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.history.record.Guarantee;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -19,8 +17,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 
 /// The threads of one call of [Campaign#perform].
 ///
@@ -28,12 +24,6 @@ import java.util.concurrent.locks.ReentrantLock;
 /// neither which run shows a finding first nor where a campaign stops.
 final class Batch {
   private static final long POLL_MILLIS = 20;
-
-  /// The processors that must be idle for a further real cluster, and the averaging period. A
-  /// cluster with its clients and proxies can use a whole one.
-  private static final double MIN_IDLE_PROCESSORS = 1.5;
-
-  private static final Duration CPU_LOAD_PERIOD = Duration.ofSeconds(2);
   private static final Duration MAX_OUTAGE_WAIT = Duration.ofMinutes(2);
 
   private final Campaign campaign;
@@ -41,10 +31,7 @@ final class Batch {
   private final Iterator<PlannedRun> runs;
   private final Budget budget;
   private final Deadline deadline;
-
-  /// The lock that is held while a worker waits for idle processors, so that runs are added one at
-  /// a time.
-  private final Lock admission = new ReentrantLock();
+  private final Admission admission = Admission.toThisMachine();
 
   /// The new findings that have not been passed to the listener.
   private final BlockingQueue<Finding> unreported = new LinkedBlockingQueue<>();
@@ -106,7 +93,7 @@ final class Batch {
     try (Worker worker = executor.worker()) {
       while (mayStart()) {
         if (isSpare) {
-          awaitIdleProcessors();
+          admission.await(executor::isConfirmingOutage, () -> !mayStart());
         }
         Await.untilUninterruptibly(
             MAX_OUTAGE_WAIT, () -> !mayStart() || !executor.isConfirmingOutage());
@@ -120,21 +107,6 @@ final class Batch {
         && !deadline.isOver()
         && !budget.lastStart().isOver()
         && !campaign.isAborted();
-  }
-
-  private void awaitIdleProcessors() {
-    OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    admission.lock();
-    try {
-      do {
-        // Each call measures the time since the previous one.
-        double _ = system.getCpuLoad();
-      } while (!Await.untilUninterruptibly(CPU_LOAD_PERIOD, () -> !mayStart())
-          && ((1 - system.getCpuLoad()) * system.getAvailableProcessors() < MIN_IDLE_PROCESSORS
-              || executor.isConfirmingOutage()));
-    } finally {
-      admission.unlock();
-    }
   }
 
   private synchronized Optional<PlannedRun> start() {
