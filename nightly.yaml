@@ -29,4 +29,3 @@ known:
   # A hunt may still combine leases with pauses.
   - {finding: early-expiry, faults: [pause], issue: docs/findings/etcd/early-expiry.md}
   - {finding: stuck-replica, faults: [disk-stall], version: 3.7.5, issue: docs/findings/etcd/repeated-probe.md}
-  - {finding: stuck-replica, faults: [isolate], version: 2.15.3, issue: docs/findings/nats/slow-truncation.md}

@@ -37,6 +37,7 @@ final class Admission {
   ///   processors
   synchronized void await(BooleanSupplier isOutage, BooleanSupplier isCanceled) {
     do {
+      // Discard the time before this period.
       double _ = idleProcessors.getAsDouble();
     } while (!Await.untilUninterruptibly(period, isCanceled::getAsBoolean)
         && (idleProcessors.getAsDouble() < MIN_IDLE_PROCESSORS || isOutage.getAsBoolean()));
