@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// Runs the commands of every ` ```console ` block in the documentation in order, and compares
 /// their output with the documented one.
+@Isolated("Beside the builds of other tests, the real runs of the README would be inconclusive.")
 final class DocumentationTest {
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
@@ -31,7 +31,6 @@ final class DocumentationTest {
   @TempDir private Path temporary = Path.of("");
 
   @TestFactory
-  @Execution(ExecutionMode.CONCURRENT)
   @Tag("night-pages")
   List<DynamicTest> commandsPrintDocumentedOutput() throws IOException {
     return documents().stream()
