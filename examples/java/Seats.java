@@ -18,7 +18,9 @@ import java.util.random.RandomGenerator;
 
 /// Customers compete for seats. Each key is a seat, and its value is the customer who has it.
 public class Seats implements Workload, KeyedScript {
-  static final Rule KEPT = Rule.of("lost seat", "A customer keeps a seat that was confirmed.");
+  static final Rule KEPT =
+      Rule.of("lost seat", "A customer keeps a seat that was confirmed.")
+          .withHeadline("a customer lost a seat");
 
   public String name() {
     return "seats";

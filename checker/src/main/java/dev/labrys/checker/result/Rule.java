@@ -1,6 +1,7 @@
 package dev.labrys.checker.result;
 
 import dev.labrys.history.PublicApi;
+import java.util.Optional;
 
 /// A promise that a workload's check holds the system to. Reports explain a violation with it.
 ///
@@ -10,8 +11,9 @@ import dev.labrys.history.PublicApi;
 ///
 /// @param name what a violation is called. Files refer to it with hyphens, as in `wrong-total`
 /// @param statement the promise, as a sentence
+/// @param headline see [#withHeadline]
 @PublicApi
-public record Rule(Violation.Kind kind, String name, String statement) {
+public record Rule(Violation.Kind kind, String name, String statement, Optional<String> headline) {
   public static final Rule LOST_WRITE =
       general(Violation.Kind.LOST_WRITE, "An acknowledged write is never lost.");
   public static final Rule ABORTED_READ =
@@ -35,10 +37,16 @@ public record Rule(Violation.Kind kind, String name, String statement) {
 
   /// Returns a rule of a workload's own.
   public static Rule of(String name, String statement) {
-    return new Rule(Violation.Kind.GUARANTEE, name, statement);
+    return new Rule(Violation.Kind.GUARANTEE, name, statement, Optional.empty());
+  }
+
+  /// Returns this rule with the clause that begins the report of a violation, such as `the balances
+  /// do not add up`. Without one, the report begins with the name of the rule.
+  public Rule withHeadline(String clause) {
+    return new Rule(kind, name, statement, Optional.of(clause));
   }
 
   private static Rule general(Violation.Kind kind, String statement) {
-    return new Rule(kind, kind.label(), statement);
+    return new Rule(kind, kind.label(), statement, Optional.empty());
   }
 }

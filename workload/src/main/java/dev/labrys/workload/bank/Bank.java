@@ -31,11 +31,13 @@ public final class Bank implements Workload, KeyedScript {
   private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e");
   private static final int MAX_AMOUNT = 5;
   private static final Rule TOTAL =
-      Rule.of("wrong total", "A transfer is atomic, so the sum of all balances never changes.");
+      Rule.of("wrong total", "A transfer is atomic, so the sum of all balances never changes.")
+          .withHeadline("the balances do not add up");
   private static final Rule BALANCE =
       Rule.of(
-          "wrong balance",
-          "Each successful transfer takes effect once, and a failed one never does.");
+              "wrong balance",
+              "Each successful transfer takes effect once, and a failed one never does.")
+          .withHeadline("a balance does not match the transfers");
 
   @Override
   public String name() {

@@ -21,10 +21,12 @@ final class StreamCheck {
 
   private static final Rule OFFSET_CONFLICT =
       Rule.of(
-          "offset conflict",
-          "Each offset of a log has one message, and later messages have higher offsets.");
+              "offset conflict",
+              "Each offset of a log has one message, and later messages have higher offsets.")
+          .withHeadline("the log contradicted itself about the offset of a message");
   private static final Rule SKIPPED_MESSAGE =
-      Rule.of("skipped message", "A reader gets all messages of a log, in order.");
+      Rule.of("skipped message", "A reader gets all messages of a log, in order.")
+          .withHeadline("a reader skipped a message");
 
   private final Review review;
   private final Messages messages;

@@ -22,7 +22,9 @@ import java.util.random.RandomGenerator;
 /// Asks for IDs, which may be any values, in any order. Each key is a generator of its own. One
 /// that has no ID to give returns `false`.
 public final class UniqueIds implements Workload, KeyedScript {
-  private static final Rule UNIQUE = Rule.of("duplicate ID", "No two requests get the same ID.");
+  private static final Rule UNIQUE =
+      Rule.of("duplicate ID", "No two requests get the same ID.")
+          .withHeadline("two requests got the same ID");
 
   @Override
   public String name() {

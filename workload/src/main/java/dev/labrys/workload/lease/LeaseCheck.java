@@ -21,12 +21,14 @@ final class LeaseCheck {
 
   private static final Rule EARLY_EXPIRY =
       Rule.of(
-          "early expiry",
-          "Unless it is revoked, a lease lasts for its time to live after each renewal.");
+              "early expiry",
+              "Unless it is revoked, a lease lasts for its time to live after each renewal.")
+          .withHeadline("a lease expired too early");
   private static final Rule LATE_EXPIRY =
       Rule.of(
-          "late expiry",
-          "A lease ends when it is revoked or not renewed, and its keys are deleted with it.");
+              "late expiry",
+              "A lease ends when it is revoked or not renewed, and its keys are deleted with it.")
+          .withHeadline("a lease or one of its keys still existed after it should have ended");
 
   private final List<Interval> healthyPeriods;
   private final List<Interval> leaderships;

@@ -25,9 +25,10 @@ import java.util.random.RandomGenerator;
 public final class Monotonic implements Workload, KeyedScript {
   private static final Rule MONOTONIC =
       Rule.of(
-          "non-monotonic value",
-          "A value never goes back, and each increment exceeds all values that were returned before"
-              + " it.");
+              "non-monotonic value",
+              "A value never goes back, and each increment exceeds all values that were returned"
+                  + " before it.")
+          .withHeadline("a value did not keep increasing");
 
   @Override
   public String name() {

@@ -24,8 +24,9 @@ import java.util.stream.Stream;
 final class ChangeLog {
   private static final Rule REVISION_CONFLICT =
       Rule.of(
-          "revision conflict",
-          "Each change of the store gets one revision, which is higher than all earlier ones.");
+              "revision conflict",
+              "Each change of the store gets one revision, which is higher than all earlier ones.")
+          .withHeadline("the store contradicted itself about the revision of a write");
 
   private final List<Update> updates;
   private final HighWaterMark revisions;

@@ -21,11 +21,13 @@ import java.util.stream.Collectors;
 final class WatchCheck {
 
   private static final Rule INCORRECT_EVENT =
-      Rule.of("incorrect event", "Each event of a watch describes a committed change of its keys.");
+      Rule.of("incorrect event", "Each event of a watch describes a committed change of its keys.")
+          .withHeadline("a watch delivered an incorrect event");
   private static final Rule INCOMPLETE_EVENT =
       Rule.of(
-          "incomplete event",
-          "An event includes the previous state of its key, unless that has been compacted.");
+              "incomplete event",
+              "An event includes the previous state of its key, unless that has been compacted.")
+          .withHeadline("an event lacks the previous state of its key");
 
   private final Review review;
   private final ChangeLog log;

@@ -16,26 +16,35 @@ import java.util.function.Function;
 /// Follows the responses of one watch up to its first violation.
 final class WatchStream {
   private static final Rule ORDERED =
-      Rule.of("unordered event", "Watches are ordered: events move only forward from the start.");
+      Rule.of("unordered event", "Watches are ordered: events move only forward from the start.")
+          .withHeadline("a watch delivered an event out of order");
   private static final Rule UNIQUE =
-      Rule.of("unordered event", "Watches are unique: each change is delivered once.");
+      Rule.of("unordered event", "Watches are unique: each change is delivered once.")
+          .withHeadline("a watch delivered an event twice");
   private static final Rule RELIABLE =
-      Rule.of("missed event", "Watches are reliable: no change between two events is left out.");
+      Rule.of("missed event", "Watches are reliable: no change between two events is left out.")
+          .withHeadline("a watch skipped an event");
   private static final Rule ATOMIC =
-      Rule.of("missed event", "Watches are atomic: the changes of one revision arrive together.");
+      Rule.of("missed event", "Watches are atomic: the changes of one revision arrive together.")
+          .withHeadline("a watch delivered only part of a transaction");
   private static final Rule RESUMABLE =
       Rule.of(
-          "missed event",
-          "Watches are resumable: they begin at any revision that has not been compacted.");
+              "missed event",
+              "Watches are resumable: they begin at any revision that has not been compacted.")
+          .withHeadline("a watch missed its first events");
   private static final Rule BOOKMARKABLE =
       Rule.of(
-          "missed event",
-          "Watches are bookmarkable: progress follows all events up to its revision.");
+              "missed event",
+              "Watches are bookmarkable: progress follows all events up to its revision.")
+          .withHeadline("a watch reported progress past an event that it had not delivered");
   private static final Rule PROGRESSING =
-      Rule.of("unordered event", "Watches are bookmarkable: progress never goes back.");
+      Rule.of("unordered event", "Watches are bookmarkable: progress never goes back.")
+          .withHeadline("the progress of a watch went back");
   private static final Rule FILTERED =
       Rule.of(
-          "incorrect event", "Watches are filtered: they deliver only the changes of their keys.");
+              "incorrect event",
+              "Watches are filtered: they deliver only the changes of their keys.")
+          .withHeadline("a watch delivered an event of another key");
 
   private final NavigableMap<Long, Map<Version, Clue>> changes;
   private final Review review;

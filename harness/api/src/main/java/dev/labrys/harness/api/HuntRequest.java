@@ -148,7 +148,7 @@ public record HuntRequest(
                 drivers,
                 plan,
                 parallel.orElseGet(() -> RunExecutor.defaultParallel(drivers, plan)))
-            .awaitingIdleProcessors(parallel.isEmpty())
+            .adaptingToLoad(parallel.isEmpty())
             // Otherwise, a frequent violation would end runs before they reach any other.
             .endingAtViolation(failsFast);
     CampaignOrigin origin = origin(plan, drivers);

@@ -216,7 +216,10 @@ public final class Review {
             rule.kind(),
             node(culprit).stream().toList(),
             nanos,
-            culprit.key().isNil() ? evidence : "key %s: %s".formatted(culprit.key(), evidence));
+            nanos,
+            culprit.key().isNil() ? evidence : "key %s: %s".formatted(culprit.key(), evidence),
+            "",
+            rule.headline());
     earliest.merge(
         violation.id(),
         new CheckResult.Violated(model, violation, proof, clauses, Optional.of(rule)),

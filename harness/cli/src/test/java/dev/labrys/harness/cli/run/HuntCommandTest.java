@@ -50,6 +50,14 @@ final class HuntCommandTest {
   }
 
   @Test
+  void namesTheScenariosThatHadNoRun() {
+    assertThat(hunt("--scenario mixed,failover --runs 1 --seed 1").out())
+        .contains("1 of 2 scenarios had no run, so hunt for longer: failover");
+    assertThat(hunt("--scenario failover,mixed --runs 2 --seed 1").out())
+        .doesNotContain("had no run");
+  }
+
+  @Test
   void rejectsUnknownScenarios() {
     CommandLineResult result = hunt("--scenario failover,storm-typo");
 

@@ -1,45 +1,46 @@
 package dev.labrys.harness.search.campaign;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.labrys.cluster.host.Await;
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
-import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
 
-/// Admits further real clusters, one at a time, while the machine has processors to spare.
+/// Decides how many real clusters run at once. The number begins at one for every two processors,
+/// and changes by at most one after each run.
+///
+/// Only whole runs show what a cluster needs. While it starts or has no leader, it is nearly idle.
 final class Admission {
   /// A cluster with its clients and proxies can use a whole processor.
-  private static final double MIN_IDLE_PROCESSORS = 1.5;
+  private static final double IDLE_TO_GROW = 1.5;
 
+  /// Peaks of the load stall a machine that has fewer idle processors on average.
+  private static final double IDLE_TO_STAY = 1;
+
+  private final int maxClusters;
   private final DoubleSupplier idleProcessors;
-  private final Duration period;
+  private volatile int clusters;
 
   /// @param idleProcessors returns the average since its previous call
-  /// @param period the time for which the processors must have been idle
-  Admission(DoubleSupplier idleProcessors, Duration period) {
+  Admission(int maxClusters, int processors, DoubleSupplier idleProcessors) {
+    this.maxClusters = maxClusters;
     this.idleProcessors = idleProcessors;
-    this.period = period;
+    this.clusters = Math.clamp(processors / 2, 1, maxClusters);
+    // Discard the time before the first run.
+    double _ = idleProcessors.getAsDouble();
   }
 
-  static Admission toThisMachine() {
-    return new Admission(Admission::measureIdleProcessors, Duration.ofSeconds(2));
-  }
-
-  private static double measureIdleProcessors() {
+  static Admission toThisMachine(int maxClusters) {
     OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    return (1 - system.getCpuLoad()) * system.getAvailableProcessors();
+    int processors = system.getAvailableProcessors();
+    return new Admission(maxClusters, processors, () -> (1 - system.getCpuLoad()) * processors);
   }
 
-  /// Waits until a period has been idle, or the wait is canceled.
-  ///
-  /// @param isOutage whether a running cluster has an outage, and so only seems to need no
-  ///   processors
-  synchronized void await(BooleanSupplier isOutage, BooleanSupplier isCanceled) {
-    do {
-      // Discard the time before this period.
-      double _ = idleProcessors.getAsDouble();
-    } while (!Await.untilUninterruptibly(period, isCanceled::getAsBoolean)
-        && (idleProcessors.getAsDouble() < MIN_IDLE_PROCESSORS || isOutage.getAsBoolean()));
+  int clusters() {
+    return clusters;
+  }
+
+  synchronized void runFinished() {
+    double idle = idleProcessors.getAsDouble();
+    int change = idle >= IDLE_TO_GROW ? 1 : idle < IDLE_TO_STAY ? -1 : 0;
+    clusters = Math.clamp(clusters + change, 1, maxClusters);
   }
 }

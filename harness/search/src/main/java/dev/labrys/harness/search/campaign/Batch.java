@@ -5,7 +5,6 @@ import dev.labrys.history.record.Guarantee;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /// The threads of one call of [Campaign#perform].
 ///
@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 /// neither which run shows a finding first nor where a campaign stops.
 final class Batch {
   private static final long POLL_MILLIS = 20;
+  private static final Duration ADMISSION_INTERVAL = Duration.ofSeconds(1);
   private static final Duration MAX_OUTAGE_WAIT = Duration.ofMinutes(2);
 
   private final Campaign campaign;
@@ -31,7 +32,9 @@ final class Batch {
   private final Iterator<PlannedRun> runs;
   private final Budget budget;
   private final Deadline deadline;
-  private final Admission admission = Admission.toThisMachine();
+
+  /// Limits the workers that may start a run; empty if all may.
+  private final Optional<Admission> admission;
 
   /// The new findings that have not been passed to the listener.
   private final BlockingQueue<Finding> unreported = new LinkedBlockingQueue<>();
@@ -49,6 +52,10 @@ final class Batch {
     this.executor = campaign.executor();
     this.runs = runs;
     this.budget = budget;
+    this.admission =
+        executor.adaptsToLoad()
+            ? Optional.of(Admission.toThisMachine(executor.parallel()))
+            : Optional.empty();
     this.runsLeft = budget.maxRuns();
     this.isStopped = budget.isEnough().test(campaign.tally());
     this.deadline = budget.deadline().or(() -> isStopped);
@@ -57,12 +64,11 @@ final class Batch {
   void perform(Campaign.Listener listener) throws IOException {
     try (ExecutorService threads =
         Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("campaign-", 0).factory())) {
-      List<CompletableFuture<Void>> workers = new ArrayList<>();
-      for (int number = 0; number < executor.parallel(); number++) {
-        boolean isSpare = number > 0 && executor.awaitsIdleProcessors();
-        workers.add(CompletableFuture.runAsync(() -> work(isSpare), threads));
-      }
-      report(workers, listener);
+      report(
+          IntStream.range(0, executor.parallel())
+              .mapToObj(number -> CompletableFuture.runAsync(() -> work(number), threads))
+              .toList(),
+          listener);
     }
   }
 
@@ -88,12 +94,13 @@ final class Batch {
   /// Executes runs until none may start. None starts while another is confirming an outage, so that
   /// our own load can't hide a liveness bug.
   ///
-  /// @param isSpare whether each run must wait for idle processors
-  private void work(boolean isSpare) {
+  /// @param number the number of this worker, from 0
+  private void work(int number) {
     try (Worker worker = executor.worker()) {
       while (mayStart()) {
-        if (isSpare) {
-          admission.await(executor::isConfirmingOutage, () -> !mayStart());
+        if (admission.isPresent() && number >= admission.get().clusters()) {
+          Await.untilUninterruptibly(ADMISSION_INTERVAL, () -> !mayStart());
+          continue;
         }
         Await.untilUninterruptibly(
             MAX_OUTAGE_WAIT, () -> !mayStart() || !executor.isConfirmingOutage());
@@ -118,6 +125,7 @@ final class Batch {
 
   private synchronized void finish(PlannedRun run, Campaign.Attempt result) {
     if (!executor.has(Guarantee.REPEATABLE)) {
+      admission.ifPresent(Admission::runFinished);
       pending.remove(run);
       count(result);
       return;

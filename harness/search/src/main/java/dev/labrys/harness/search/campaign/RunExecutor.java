@@ -59,7 +59,7 @@ public final class RunExecutor {
   private final PatchedReplayer replayer;
   private final Triage triage;
   private volatile boolean endsAtViolation = true;
-  private volatile boolean awaitsIdleProcessors = true;
+  private volatile boolean adaptsToLoad = true;
 
   /// Creates an executor with at most one run per processor.
   public RunExecutor(Path parent, Drivers drivers, ClusterPlan cluster) {
@@ -103,14 +103,14 @@ public final class RunExecutor {
     return this;
   }
 
-  /// Sets whether each real run but the first waits for idle processors, as it does by default.
-  public RunExecutor awaitingIdleProcessors(boolean enabled) {
-    awaitsIdleProcessors = enabled;
+  /// Sets whether the load of the machine limits the concurrent real runs, as it does by default.
+  public RunExecutor adaptingToLoad(boolean enabled) {
+    adaptsToLoad = enabled;
     return this;
   }
 
-  boolean awaitsIdleProcessors() {
-    return awaitsIdleProcessors && !has(Guarantee.VIRTUAL_TIME);
+  boolean adaptsToLoad() {
+    return adaptsToLoad && !has(Guarantee.VIRTUAL_TIME);
   }
 
   /// Returns how many runs on `cluster` this machine can perform at once.

@@ -6,12 +6,15 @@ import dev.labrys.harness.engine.spec.Experiment;
 import dev.labrys.harness.engine.spec.SupportedWorkloads;
 import dev.labrys.harness.systemfile.SystemUnderTest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
 /// Draws the load of a run. On a running cluster, the limits of its file apply.
-record RandomLoadPicker(RandomDraw draw, DrawnCluster cluster) {
+///
+/// @param turn see [ScenarioSwarm.Slot]
+record RandomLoadPicker(RandomDraw draw, DrawnCluster cluster, long turn) {
   /// The election timeout above which simulated rates no longer decrease. Long gaps between
   /// requests would hide outages.
   private static final long MAX_SCALED_ELECTION = ClusterProfile.SECOND / 2;
@@ -128,6 +131,9 @@ record RandomLoadPicker(RandomDraw draw, DrawnCluster cluster) {
     boolean ownsAll =
         ALL_WORKLOADS.stream()
             .allMatch(each -> each.isMostlyReads() || own.contains(each.workload()));
+    if (!own.isEmpty() && !ownsAll && isRealTime) {
+      return inTurn(own);
+    }
     if (!own.isEmpty()
         && !ownsAll
         && (!cluster.plan().operations().hasKeyValue()
@@ -150,6 +156,19 @@ record RandomLoadPicker(RandomDraw draw, DrawnCluster cluster) {
       return draw.anyOf(List.of(REGISTER, REGISTER, READS, CAS, CAS));
     }
     return isRealTime && draw.chance(40) ? READS : draw.anyOf(ALL_WORKLOADS);
+  }
+
+  /// Returns the workload whose turn it is. Real runs are so few that independent draws would often
+  /// leave a whole interface of the system untested.
+  private Choice inTurn(List<String> own) {
+    List<Choice> choices = new ArrayList<>(own.stream().map(Choice::new).toList());
+    if (cluster.plan().operations().hasKeyValue()) {
+      choices.add(draw.anyOf(List.of(REGISTER, READS)));
+      if (!cluster.system().defaultWorkload().equals(REGISTER.workload())) {
+        choices.add(CAS);
+      }
+    }
+    return choices.get(Math.floorMod(turn, choices.size()));
   }
 
   /// Draws the operations per second. The rate is relative to the election timeout, and is limited

@@ -31,8 +31,15 @@ import java.util.function.Function;
 
 /// Makes a run from the steps that a scenario draws, by adding an ending, a load and a recovery
 /// bound. Times are in election timeouts.
+///
+/// @param turn see [ScenarioSwarm.Slot]
 record ScenarioRunBuilder(
-    String name, long seed, RandomDraw draw, DrawnCluster cluster, ClusterProfile.Timing timing) {
+    String name,
+    long seed,
+    long turn,
+    RandomDraw draw,
+    DrawnCluster cluster,
+    ClusterProfile.Timing timing) {
   /// The faults of a minority that end a run with a partial partition, if the drawn one can't.
   static final List<Fault> PARTIAL_PARTITIONS =
       List.of(KILL.on(MINORITY), ISOLATE.on(ONE).with(DIRECTION, INBOUND));
@@ -210,7 +217,7 @@ record ScenarioRunBuilder(
         .name(name)
         .seed(seed)
         .load(
-            new RandomLoadPicker(draw, cluster)
+            new RandomLoadPicker(draw, cluster, turn)
                 .load(
                     Duration.ofNanos(timeNanos),
                     timeout,

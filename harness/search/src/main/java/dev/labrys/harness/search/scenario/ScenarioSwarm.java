@@ -63,7 +63,8 @@ public final class ScenarioSwarm {
   ///
   /// @param number its position among all runs, from 1
   /// @param seed the seed from which to [draw][#draw] it
-  public record Slot(long number, Scenario scenario, long seed) {}
+  /// @param turn selects the workload of a real run. It is one more than that of the previous slot
+  public record Slot(long number, Scenario scenario, long seed, long turn) {}
 
   /// What the user has chosen for all runs, besides their cluster.
   ///
@@ -232,7 +233,8 @@ public final class ScenarioSwarm {
   /// their weights (stride scheduling), but gives each its first run early: on a real cluster,
   /// before any has a second.
   ///
-  /// The k-th run of a scenario depends only on `seed`, the name of the scenario and k.
+  /// In simulation, the k-th run of a scenario depends only on `seed`, the name of the scenario and
+  /// k.
   public Stream<Slot> slots(Seed seed) {
     List<Scenario> scenarios = scenarios();
     double[] weights = scenarios.stream().mapToDouble(each -> weights(each).sum()).toArray();
@@ -246,6 +248,7 @@ public final class ScenarioSwarm {
             : 0;
     IntToDoubleFunction pass =
         i -> counts[i] == 0 ? Math.min(firstPass, 0.5 / weights[i]) : counts[i] / weights[i];
+    int firstTurn = seed.stream("turn").nextInt(Integer.MAX_VALUE);
     return Stream.generate(() -> {
       int next = 0;
       for (int i = 1; i < counts.length; i++) {
@@ -253,7 +256,8 @@ public final class ScenarioSwarm {
       }
       Scenario scenario = scenarios.get(next);
       RandomGenerator random = seed.stream(scenario.name() + " " + ++counts[next]);
-      return new Slot(LongStream.of(counts).sum(), scenario, random.nextInt(Integer.MAX_VALUE));
+      long number = LongStream.of(counts).sum();
+      return new Slot(number, scenario, random.nextInt(Integer.MAX_VALUE), firstTurn + number);
     });
   }
 
@@ -266,11 +270,15 @@ public final class ScenarioSwarm {
   }
 
   public Experiment draw(Slot slot) {
-    return draw(slot.scenario(), slot.seed());
+    return draw(slot.scenario(), slot.seed(), slot.turn());
   }
 
   /// Returns the run of an applicable scenario with the given seed.
   public Experiment draw(Scenario scenario, long seed) {
+    return draw(scenario, seed, seed);
+  }
+
+  private Experiment draw(Scenario scenario, long seed, long turn) {
     Seed root = new Seed(seed);
     RandomDraw choice = new RandomDraw(root.stream("cluster"), 0);
     int maxWeight = weights(scenario).max().orElseThrow();
@@ -297,7 +305,8 @@ public final class ScenarioSwarm {
     ExperimentBuilder run =
         scenario
             .draw()
-            .apply(new ScenarioRunBuilder("hunt-" + scenario.name(), seed, draw, drawn, timing))
+            .apply(
+                new ScenarioRunBuilder("hunt-" + scenario.name(), seed, turn, draw, drawn, timing))
             .toBuilder()
             .with(testSettings)
             .huntContext(new HuntContext(drawnKeys, nodes.isPresent(), choices.known()));

@@ -2,42 +2,42 @@ package dev.labrys.harness.search.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
 final class AdmissionTest {
-  /// The idle processors before and during each period.
-  private final Queue<Double> samples = new ArrayDeque<>();
-
-  private final Admission admission = new Admission(samples::remove, Duration.ZERO);
+  private double idleProcessors;
 
   @Test
-  void waitsForAnIdlePeriodAndIgnoresTheTimeBeforeIt() {
-    samples.addAll(List.of(2.0, 0.2, 2.0, 1.4, 0.0, 1.6));
-
-    admission.await(() -> false, () -> false);
-
-    assertThat(samples).isEmpty();
+  void beginsWithOneClusterForEveryTwoProcessors() {
+    assertThat(admission(8, 1).clusters()).isEqualTo(1);
+    assertThat(admission(8, 2).clusters()).isEqualTo(1);
+    assertThat(admission(8, 8).clusters()).isEqualTo(4);
+    assertThat(admission(8, 64).clusters()).isEqualTo(8);
   }
 
   @Test
-  void processorsThatAreIdleDuringAnOutageDoNotCount() {
-    samples.addAll(List.of(2.0, 2.0, 2.0, 2.0));
-
-    admission.await(() -> !samples.isEmpty(), () -> false);
-
-    assertThat(samples).isEmpty();
+  void growsAfterEachRunThatLeftProcessorsIdle() {
+    assertThat(clustersAfter(admission(3, 2), 1.6, 1.2, 1.6, 1.6)).containsExactly(2, 2, 3, 3);
   }
 
   @Test
-  void cancellationEndsTheWaitOnABusyMachine() {
-    samples.addAll(List.of(0.0, 0.0, 0.0, 0.0));
+  void shrinksAfterEachBusyRunButKeepsOneCluster() {
+    assertThat(clustersAfter(admission(8, 6), 0.9, 0, 0)).containsExactly(2, 1, 1);
+  }
 
-    admission.await(() -> false, () -> samples.size() == 1);
+  private Admission admission(int maxClusters, int processors) {
+    return new Admission(maxClusters, processors, () -> idleProcessors);
+  }
 
-    assertThat(samples).hasSize(1);
+  private List<Integer> clustersAfter(Admission admission, double... idleDuringRuns) {
+    List<Integer> clusters = new ArrayList<>();
+    for (double idle : idleDuringRuns) {
+      idleProcessors = idle;
+      admission.runFinished();
+      clusters.add(admission.clusters());
+    }
+    return clusters;
   }
 }

@@ -19,6 +19,7 @@ import dev.labrys.history.Seed;
 import dev.labrys.nemesis.fault.Fault;
 import dev.labrys.nemesis.fault.FaultKind;
 import dev.labrys.nemesis.plan.Plan;
+import dev.labrys.workload.Workloads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -339,6 +340,18 @@ final class ScenarioSwarmTest {
         new ClusterPlan(file.toString(), Deployment.PROCESSES, 3, Settings.of(settings)),
         OptionalInt.empty(),
         Capabilities.all());
+  }
+
+  @Test
+  void consecutiveRealRunsCoverEveryWorkloadOfTheSystem() {
+    ScenarioSwarm swarm = swarm("etcd").only(List.of(LeaderLoss.ISOLATED));
+
+    for (int seed = 0; seed < 10; seed++) {
+      assertThat(swarm.slots(new Seed(seed)).limit(6).map(swarm::draw))
+          .extracting(run -> Workloads.nameIn(run.load().workload()))
+          .containsExactlyInAnyOrder(
+              "list-append", "revision", "watch", "lease", "register", "cas-register");
+    }
   }
 
   @Test

@@ -153,6 +153,9 @@ public record Summarizer(
   /// Says what a pass has not shown.
   private List<String> limitsOfPass(Tally total) {
     List<String> notes = new ArrayList<>();
+    if (results.night().isEmpty() && results.shard().isEmpty()) {
+      results.tests().forEach(part -> scenariosWithoutRuns(part).ifPresent(notes::add));
+    }
     Optional<Long> plannedRuns = results.origin().runs();
     if (results.shard().isEmpty() && plannedRuns.orElse(0L) > total.runs()) {
       notes.add(
@@ -178,6 +181,23 @@ public record Summarizer(
                       Seconds.format(total.statistics().degradedNanos(), 0)));
     }
     return notes;
+  }
+
+  private static Optional<String> scenariosWithoutRuns(Part part) {
+    List<String> applicable =
+        part.scope().scenarios().stream()
+            .filter(scenario -> scenario.need().isEmpty())
+            .map(CampaignScope.Row::name)
+            .toList();
+    List<String> missing =
+        applicable.stream()
+            .filter(name -> part.tally().runs(count -> count.group().equals(name)) == 0)
+            .toList();
+    return missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "%d of %d scenarios had no run, so hunt for longer: %s"
+                .formatted(missing.size(), applicable.size(), String.join(", ", missing)));
   }
 
   private String overload(long runs) {
