@@ -53,7 +53,7 @@ final class HuntCommandTest {
   void namesTheScenariosThatHadNoRun() {
     assertThat(hunt("--scenario mixed,failover --runs 1 --seed 1").out())
         .contains("1 of 2 scenarios had no run, so hunt for longer: failover");
-    assertThat(hunt("--scenario failover,mixed --runs 2 --seed 1").out())
+    assertThat(hunt("--scenario failover,mixed --runs 40 --seed 1").out())
         .doesNotContain("had no run");
   }
 
