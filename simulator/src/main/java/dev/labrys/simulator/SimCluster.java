@@ -83,6 +83,7 @@ public final class SimCluster implements Cluster, Cluster.Storage, Cluster.Remar
         Capabilities.all()
             .without(Capability.DROP_PACKETS, NO_PACKETS)
             .without(Capability.LIMIT_BANDWIDTH, NO_BANDWIDTH)
+            .without(Capability.CLOSE_CONNECTIONS, "this needs real nodes: use 'isolate'")
             .without(Capability.STALL_THREADS, "this needs a simulated binary")
             .probed(
                 Capability.OBSERVE_FILES,

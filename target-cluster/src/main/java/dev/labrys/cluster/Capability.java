@@ -16,6 +16,7 @@ public enum Capability {
   CUT_CLIENTS("cut nodes off from their clients", Needs.LINKS),
   DELAY_CLIENTS("delay and reorder client requests", Needs.SIMULATED_LIBRARY),
   CUT_ONE_WAY("cut links between nodes in one direction only", "--links proxies"),
+  CLOSE_CONNECTIONS("close the connections between nodes", "real nodes with --links proxies"),
   DELAY_LINKS("delay traffic between nodes", Needs.LINKS),
   LIMIT_BANDWIDTH("limit the bandwidth between nodes", "real nodes with " + Needs.LINKS),
   DROP_MESSAGES(

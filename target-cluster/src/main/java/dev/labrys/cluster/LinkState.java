@@ -13,7 +13,10 @@ public sealed interface LinkState {
   enum Blocked implements LinkState {
     /// Data is held back and delivered once the link heals, as in a network outage that connections
     /// survive.
-    HELD
+    HELD,
+    /// Connections are closed, and so is each new one. The data in transit is lost. This affects
+    /// both directions.
+    CLOSED
   }
 
   /// Data is delayed by `delayNanos`, plus or minus up to `jitterNanos`, and stays in order.
@@ -122,7 +125,7 @@ public sealed interface LinkState {
   /// over packet loss, because a proxy that drops messages does not see packets.
   default LinkState and(LinkState other) {
     return switch (this) {
-      case Blocked blocked -> blocked;
+      case Blocked blocked -> other == Blocked.CLOSED ? other : blocked;
       case Throttled throttled -> throttled.with(other);
       case Delayed(long delay, long jitter) ->
           switch (other) {

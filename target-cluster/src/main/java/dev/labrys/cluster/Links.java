@@ -44,6 +44,7 @@ public interface Links extends AutoCloseable {
         .probed(Capability.CUT_LINKS, unsupportedReason())
         .probed(Capability.CUT_CLIENTS, unsupportedReason())
         .probed(Capability.CUT_ONE_WAY, unsupportedReason())
+        .probed(Capability.CLOSE_CONNECTIONS, unsupportedReason())
         .probed(Capability.DELAY_LINKS, unsupportedReason())
         .probed(Capability.LIMIT_BANDWIDTH, unsupportedReason())
         .probed(Capability.DROP_MESSAGES, messagesUnsupportedReason())

@@ -163,12 +163,12 @@ public record DesiredState(
     }
 
     /// Cuts the links between `targets` and all other nodes, but none within either group.
-    void cutOff(SortedSet<NodeId> targets, Fault.Direction direction) {
+    void cutOff(SortedSet<NodeId> targets, Fault.Direction direction, LinkState.Blocked cut) {
       for (NodeId node : requireNamed(targets)) {
         all.stream()
             .filter(other -> !targets.contains(other))
             .flatMap(other -> linksBetween(node, other, direction).stream())
-            .forEach(link -> setLink(link, LinkState.Blocked.HELD));
+            .forEach(link -> setLink(link, cut));
       }
     }
 

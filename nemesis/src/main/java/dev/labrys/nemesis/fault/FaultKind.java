@@ -77,7 +77,7 @@ public enum FaultKind {
           .needsIf(fault -> fault.get(DIRECTION) != Direction.BOTH, Capability.CUT_ONE_WAY)
           .effects(FaultEffect.CUTS_LINKS, FaultEffect.MAY_DEPOSE_LEADER)
           .resolvedBy(TargetResolver::notAllNodes)
-          .state((fault, state) -> state.cutOff(fault.nodes(), fault.get(DIRECTION)))
+          .state((fault, state) -> state.cutOff(fault.nodes(), fault.get(DIRECTION), LinkState.Blocked.HELD))
           .phrases(FaultPhrases::isolation)),
   SPLIT(
       define("Partitions the cluster, assigning the nodes to the layout at random")
@@ -108,6 +108,14 @@ public enum FaultKind {
               fault -> !fault.links().stream().allMatch(Link::isMutual), Capability.CUT_ONE_WAY)
           .state((fault, state) -> state.link(fault, LinkState.Blocked.HELD))
           .phrases(FaultPhrases::flapping)),
+  DISCONNECT(
+      define("Closes all connections between the target and the other nodes, and each new one")
+          .targets(LEADER, ONE, MINORITY)
+          .needs(Capability.CLOSE_CONNECTIONS)
+          .effects(FaultEffect.CUTS_LINKS, FaultEffect.MAY_DEPOSE_LEADER)
+          .resolvedBy(TargetResolver::notAllNodes)
+          .state((fault, state) -> state.cutOff(fault.nodes(), Direction.BOTH, LinkState.Blocked.CLOSED))
+          .phrases("%s is disconnected from the others", "%s can connect again")),
   CUT_CLIENTS(
       define("Cuts the target off from its clients, but not from other nodes")
           .targets(LEADER, ONE, MAJORITY)

@@ -42,8 +42,10 @@ final class ToxicProxy {
   /// The toxics of each direction; empty while their state is unknown because a call failed.
   private final Map<ToxicDirection, Toxics> installed = new EnumMap<>(ToxicDirection.class);
 
-  /// False from the time the proxy is recreated until it has been enabled.
   private boolean isEnabled = true;
+
+  /// Whether the proxy must stay disabled.
+  private boolean isClosed;
 
   private record Toxics(Bandwidth bandwidth, Latency latency) {}
 
@@ -111,22 +113,33 @@ final class ToxicProxy {
   /// does not answer, so that can last until the next retransmission, many seconds after a restart.
   /// A request to disable the proxy returns only then.
   void awaitAccepting() throws IOException {
+    disable();
+    enableUnlessClosed();
+  }
+
+  private void disable() throws IOException {
     isEnabled = false;
     Await.retry(CONNECT_TIMEOUT, () -> server.setEnabled(name, false));
-    server.setEnabled(name, true);
-    isEnabled = true;
+  }
+
+  private void enableUnlessClosed() throws IOException {
+    if (!isEnabled && !isClosed) {
+      server.setEnabled(name, true);
+      isEnabled = true;
+    }
   }
 
   /// Sets the state of both directions. An empty state means no impairment.
   void set(Map<ToxicDirection, Optional<LinkState>> desired) throws IOException {
+    isClosed = desired.containsValue(Optional.of(LinkState.Blocked.CLOSED));
+    if (isClosed) {
+      disable();
+    }
     if (!tryUpdate(desired)) {
       isEnabled = false;
       recreate(desired);
     }
-    if (!isEnabled) {
-      server.setEnabled(name, true);
-      isEnabled = true;
-    }
+    enableUnlessClosed();
   }
 
   private boolean tryUpdate(Map<ToxicDirection, Optional<LinkState>> desired) throws IOException {

@@ -369,6 +369,19 @@ public record Plan(List<Step> steps, Ending ending) {
         ending);
   }
 
+  /// Returns a copy in which `change` has replaced the fault of each step that injects one.
+  public Plan mapInjected(UnaryOperator<Fault> change) {
+    return new Plan(
+        rewrite(
+            steps,
+            task ->
+                Optional.of(
+                    task instanceof Task.Inject(Fault fault, Length length, List<Step> during)
+                        ? new Task.Inject(change.apply(fault), length, during)
+                        : task)),
+        ending);
+  }
+
   /// Returns a copy without the step at a position in preorder; empty if there is no such step.
   public Optional<Plan> withoutStep(int position) {
     AtomicInteger next = new AtomicInteger();

@@ -25,6 +25,7 @@ final class FaultTest {
           "split:layout=chain",
           "split:layout=star",
           "cut:links=n1<>n2+n3>n1",
+          "disconnect:target=leader",
           "cut-clients:target=followers",
           "kill:target=majority-with-leader",
           "delay-clients:target=all,delay=0s..2s",

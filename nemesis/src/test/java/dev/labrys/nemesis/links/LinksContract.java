@@ -93,6 +93,31 @@ abstract class LinksContract {
   }
 
   @Test
+  void closedLinkLosesItsHeldDataAndWorksAgainAfterHealing() throws IOException {
+    TestConnection connection = connection(new Party.Member(N1), N2);
+    TestConnection other = connection(CLIENTS, N2);
+    links.set(Map.of(DirectedLink.between(N1, N2), LinkState.Blocked.HELD));
+    connection.up().isHeldWhile(other.up()::passes);
+
+    links.set(
+        Map.of(
+            DirectedLink.between(N1, N2),
+            LinkState.Blocked.CLOSED,
+            DirectedLink.between(N2, N1),
+            LinkState.Blocked.CLOSED));
+
+    assertThat(connection.isClosedAtBothEnds()).isTrue();
+    other.up().passes();
+
+    links.set(Map.of());
+
+    try (TestConnection next = connection.again()) {
+      next.up().passes();
+      next.down().passes();
+    }
+  }
+
+  @Test
   void doesNotAffectOtherLinks() throws IOException {
     TestConnection cut = connection(CLIENTS, N1);
     TestConnection other = connection(CLIENTS, N2);

@@ -155,6 +155,7 @@ public final class KernelLinks implements Links {
         .probed(Set.of(Capability.CUT_LINKS, Capability.DROP_PACKETS), drops)
         .probed(Capability.CUT_CLIENTS, clientCuts)
         .probed(Set.of(Capability.DELAY_LINKS, Capability.LIMIT_BANDWIDTH), delays)
+        .without(Capability.CLOSE_CONNECTIONS, drops.orElse("this needs proxies"))
         .without(Capability.CUT_ONE_WAY, drops.orElse(ONE_WAY_REASON))
         .without(
             Capability.DROP_MESSAGES, drops.orElse("TCP retransmits dropped packets: use proxies"));

@@ -3,6 +3,7 @@ package dev.labrys.harness.search.scenario;
 import static dev.labrys.harness.search.scenario.ScenarioSteps.batch;
 import static dev.labrys.nemesis.fault.Fault.Direction.INBOUND;
 import static dev.labrys.nemesis.fault.Fault.Direction.OUTBOUND;
+import static dev.labrys.nemesis.fault.FaultKind.DISCONNECT;
 import static dev.labrys.nemesis.fault.FaultKind.ISOLATE;
 import static dev.labrys.nemesis.fault.FaultKind.KILL;
 import static dev.labrys.nemesis.fault.FaultOption.DIRECTION;
@@ -20,6 +21,7 @@ import dev.labrys.history.record.FaultEffect;
 import dev.labrys.history.record.Tolerance;
 import dev.labrys.history.record.node.Situation;
 import dev.labrys.nemesis.fault.Fault;
+import dev.labrys.nemesis.fault.FaultOption;
 import dev.labrys.nemesis.fault.Target;
 import dev.labrys.nemesis.plan.Condition;
 import dev.labrys.nemesis.plan.Plan;
@@ -222,8 +224,19 @@ record ScenarioRunBuilder(
                     Duration.ofNanos(timeNanos),
                     timeout,
                     cluster.system().clientsFindLeader() ? Client.Routing.LEADER : routing))
-        .nemesis(new Experiment.NemesisPlan(plan, recovery))
+        .nemesis(new Experiment.NemesisPlan(withCutsOfThisRun(plan), recovery))
         .build();
+  }
+
+  /// Makes the isolations of half of the runs close connections. Otherwise, real nodes would lose
+  /// messages only by restarting, because TCP delivers them after a cut.
+  private Plan withCutsOfThisRun(Plan plan) {
+    return cluster.allows(DISCONNECT.on(ONE)) && new Seed(seed).stream("cuts").nextBoolean()
+        ? plan.mapInjected(fault ->
+            fault.kind() == ISOLATE && fault.get(DIRECTION) == Fault.Direction.BOTH
+                ? DISCONNECT.on(fault.get(FaultOption.TARGET))
+                : fault)
+        : plan;
   }
 
   private long recoveryNanos(Plan plan) {

@@ -355,6 +355,13 @@ final class ScenarioSwarmTest {
   }
 
   @Test
+  void someRealRunsCloseConnectionsAndOthersHoldTheirData() {
+    assertThat(runs(swarm("etcd").only(List.of(LeaderLoss.ISOLATED))))
+        .extracting(run -> run.nemesis().plan().faultsByName().keySet())
+        .containsOnly(Set.of("isolate"), Set.of("disconnect"));
+  }
+
+  @Test
   void declaredSettingsAreVariedUnlessTheUserSetsThem(@TempDir Path folder) throws IOException {
     ScenarioSwarm swarm =
         swarm(folder, "vary: {pre-vote: [true, false], batch: [1, 9]}\n", "batch=5");
