@@ -34,6 +34,7 @@ import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -283,7 +284,18 @@ public abstract class MachineCluster<N extends MachineNode>
 
   @Override
   public void network(Map<DirectedLink, LinkState> states) throws IOException {
-    options.links().set(states);
+    // Shopify's Toxiproxy can't close a proxy while it tries to reach a stopped container. Such a
+    // node has no connections, so it is enough to hold the new ones.
+    Map<DirectedLink, LinkState> possible = new LinkedHashMap<>(states);
+    possible.replaceAll((link, state) ->
+        state == LinkState.Blocked.CLOSED && (isStopped(link.from()) || isStopped(link.to()))
+            ? LinkState.Blocked.HELD
+            : state);
+    options.links().set(possible);
+  }
+
+  private boolean isStopped(Party party) {
+    return party instanceof Party.Member(NodeId node) && state(node) == NodeState.STOPPED;
   }
 
   @Override
