@@ -77,7 +77,8 @@ public enum FaultKind {
           .needsIf(fault -> fault.get(DIRECTION) != Direction.BOTH, Capability.CUT_ONE_WAY)
           .effects(FaultEffect.CUTS_LINKS, FaultEffect.MAY_DEPOSE_LEADER)
           .resolvedBy(TargetResolver::notAllNodes)
-          .state((fault, state) -> state.cutOff(fault.nodes(), fault.get(DIRECTION), LinkState.Blocked.HELD))
+          .state((fault, state) ->
+              state.cutOff(fault.nodes(), fault.get(DIRECTION), LinkState.Blocked.HELD))
           .phrases(FaultPhrases::isolation)),
   SPLIT(
       define("Partitions the cluster, assigning the nodes to the layout at random")
@@ -114,7 +115,8 @@ public enum FaultKind {
           .needs(Capability.CLOSE_CONNECTIONS)
           .effects(FaultEffect.CUTS_LINKS, FaultEffect.MAY_DEPOSE_LEADER)
           .resolvedBy(TargetResolver::notAllNodes)
-          .state((fault, state) -> state.cutOff(fault.nodes(), Direction.BOTH, LinkState.Blocked.CLOSED))
+          .state((fault, state) ->
+              state.cutOff(fault.nodes(), Direction.BOTH, LinkState.Blocked.CLOSED))
           .phrases("%s is disconnected from the others", "%s can connect again")),
   CUT_CLIENTS(
       define("Cuts the target off from its clients, but not from other nodes")

@@ -101,7 +101,7 @@ final class ChangeLog {
             commit.clue(),
             new Clue(
                 known.clue().operation(),
-                "reported revision %d for that write".formatted(known.revision())));
+                "reported revision %d for the same write".formatted(known.revision())));
       }
       return known.revision() == commit.revision();
     }
@@ -110,7 +110,9 @@ final class ChangeLog {
       review.report(
           REVISION_CONFLICT,
           commit.clue(),
-          new Clue(rival.clue().operation(), "reported that revision for another write"));
+          new Clue(
+              rival.clue().operation(),
+              "reported revision %d for a different write".formatted(commit.revision())));
     }
     revisions
         .reached(commit.revision(), update.operation())

@@ -154,6 +154,30 @@ final class ShopifyToxiproxyTest {
         .contains("1 unreliable", "the links passed through the embedded proxy, because");
   }
 
+  /// Toxiproxy can't disable a proxy while it tries to reach a stopped container.
+  @Test
+  @ResourceLock("container engine")
+  void disconnectsANodeWhileAnotherContainerIsStopped() throws IOException {
+    Files.writeString(
+        folder.resolve("plan.yaml"),
+        """
+        plan:
+          - when: operations=30
+            fault: kill:target=n3
+            during:
+              - {wait: 3s}
+              - {fault: "disconnect:target=n1", for: 2s}
+          - {when: healed, fault: "disconnect:target=n2", for: 2s}
+        end: {quiet: until-recovered}
+        """);
+    String line = "run --deploy containers -n 3 -r 40 -f plan.yaml --time 4m --recovery 60s";
+
+    CommandLineResult result = CommandLineResult.in(folder, line.split(" ", -1));
+
+    assertThat(result.exitCode()).as(result.out()).isEqualTo(ExitCode.SUCCESS.code());
+    assertThat(result.out()).contains("2 disconnect", "passed through Shopify's Toxiproxy");
+  }
+
   /// Hunts draw their faults from the same list, before the container is started.
   @Test
   void containerOffersTheSameFaultsAsTheServer() {

@@ -81,7 +81,7 @@ final class FactSelector {
       slice.ranks().forEach(this::addMoment);
       addFaults();
       addLosses();
-      addFirstExit();
+      addFirstExits();
       if (!execution.has(Feature.STATE) || slice.ranks().isEmpty()) {
         addLeaders();
       }
@@ -454,21 +454,25 @@ final class FactSelector {
     }
   }
 
-  /// Adds the first exit of a node that fails to restart, which is proven only by later ones.
-  private void addFirstExit() {
-    facts.events().all(Entry.Exited.class).stream()
-        .filter(exit ->
-            violation.kind() == Violation.Kind.FAILED_RESTART
-                && violation.nodes().contains(exit.entry().node()))
-        .findFirst()
-        .ifPresent(exit ->
-            lines.add(
-                new CandidateLine(
-                    CandidateLine.CAUSE,
-                    exit.nanos(),
-                    facts.number(exit.entry().node()),
-                    Story.Kind.EVENT,
-                    new Fact.Exit(exit.entry().node()))));
+  /// Adds the first exit of each node that nobody asked for, unless the steps would show it. That
+  /// of a node that fails to restart is the cause, and is proven only by later ones.
+  private void addFirstExits() {
+    Set<String> seen = new HashSet<>();
+    for (Timed<Entry.Exited> exit : facts.events().all(Entry.Exited.class)) {
+      String node = exit.entry().node();
+      boolean isCause =
+          violation.kind() == Violation.Kind.FAILED_RESTART && violation.nodes().contains(node);
+      if (seen.add(node)
+          && (isCause || (!facts.hasSteps() && exit.nanos() < violation.timeNanos()))) {
+        lines.add(
+            new CandidateLine(
+                isCause ? CandidateLine.CAUSE : CandidateLine.BACKGROUND,
+                exit.nanos(),
+                facts.number(node),
+                Story.Kind.EVENT,
+                new Fact.Exit(node)));
+      }
+    }
   }
 
   private void addLosses() {

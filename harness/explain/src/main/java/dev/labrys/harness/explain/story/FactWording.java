@@ -34,7 +34,7 @@ record FactWording(int nodes, boolean knowsRoles) {
       case Fact.FaultChange change -> new FaultSentences(nodes).describe(change);
       case Fact.Call call -> call(call);
       case Fact.Repetition repetition -> repetition(repetition);
-      case Fact.Exit(String node) -> node + " is seen to have exited unexpectedly.";
+      case Fact.Exit(String node) -> node + " is seen to have exited.";
       case Fact.Panic() -> "Then it crashes.";
       case Fact.Leader(String node, long term) ->
           "%s is seen to lead%s."

@@ -115,6 +115,22 @@ final class ViolationStoryBuilderTest {
   }
 
   @Test
+  void showsThatANodeHadExitedIfNodesReportNoEvents() throws Exception {
+    Story _ = story("reads-locally");
+    Path history = RunFiles.in(folder).history();
+    String exit =
+        """
+        "label":"Exited","value":{"node":"n1","exit":{"code":1,"isMemoryKill":false,\
+        "output":"","start":1,"wasStopping":false}},"time":0}\
+        """;
+    Files.writeString(
+        history, Files.readString(history).replaceFirst("\"label\":\"Polled\".*", exit));
+
+    assertThat(StoryText.of(storyWithoutEvents()))
+        .contains("Inconsistent history", "0.000 s  n1 is seen to have exited.");
+  }
+
+  @Test
   void frequentFaultHidesNeitherItsFirstOccurrenceNorAnotherKind() throws Exception {
     StringBuilder plan = new StringBuilder("0s..20s isolate:target=n3,direction=both\n");
     plan.append("3s..3010ms pause:target=n1\n");

@@ -23,14 +23,16 @@ import java.util.stream.Stream;
 /// fails, so errors are only logged. This class is thread-safe.
 public final class FindingSaver {
   private static final int INEXACT_REPEATS = 10;
-  private static final String VALID_WITHOUT_FAULTS =
-      "One further run, with the same load but without faults, was valid.";
 
   private final Campaign campaign;
   private final RunExecutor executor;
   private final ProgressMonitor monitor;
   private final Map<Finding.Key, Original> originals = new ConcurrentHashMap<>();
   private final Map<Finding.Key, Reproduction> shrunk = new ConcurrentHashMap<>();
+
+  /// The results of the runs without faults, which the findings of one run share.
+  private final Map<Experiment, RunResult> controls = new ConcurrentHashMap<>();
+
   private final Set<Experiment> sampled = new HashSet<>();
   private Optional<String> sample = Optional.empty();
 
@@ -90,24 +92,41 @@ public final class FindingSaver {
         || deadline.isOver()) {
       return;
     }
-    Violation.Id id = finding.violation().id();
     Experiment failing = original.run().experiment();
     Experiment control =
         failing.toBuilder().name(failing.name() + "-without-faults").plan(Plan.NONE).build();
-    monitor.log(finding.title() + ": repeating its load without faults");
     attempt(
         "not repeated without faults",
         () -> {
-          RunResult result =
-              executor.perform(control, deadline, each -> each.violation(id).isPresent());
-          if (result.violation(id).isPresent()) {
+          if (!controls.containsKey(control)) {
+            monitor.log(finding.title() + ": repeating its load without faults");
+            controls.put(
+                control, executor.perform(control, deadline, each -> !each.violations().isEmpty()));
+          }
+          RunResult result = controls.get(control);
+          if (result.violation(finding.violation().id()).isPresent()) {
             shrunk.put(finding.key(), Reproduction.write(executor, control, finding.violation()));
-          } else if (result.conclusion().status() == Status.VALID) {
-            Reproduction hinted = original.run().withHints(List.of(VALID_WITHOUT_FAULTS));
+          } else {
+            Reproduction hinted = original.run().withHints(describe(control, result));
             originals.put(finding.key(), new Original(hinted, original.time()));
           }
           attach(finding);
         });
+  }
+
+  /// Describes a run without faults that did not show the finding, unless it was inconclusive.
+  private List<String> describe(Experiment control, RunResult result) throws IOException {
+    String subject = "One further run, with the same load but without faults, ";
+    Optional<Violation> other = result.violations().stream().min(Violation.BY_SEVERITY);
+    if (other.isPresent()) {
+      return List.of(
+          subject
+              + "failed in another way: %s (%s)."
+                  .formatted(other.get().headline(), executor.folder(control).name()));
+    }
+    return result.conclusion().status() == Status.VALID
+        ? List.of(subject + "was valid.")
+        : List.of();
   }
 
   /// Shrinks the saved run of a finding, if it has one and its cause is unknown.
