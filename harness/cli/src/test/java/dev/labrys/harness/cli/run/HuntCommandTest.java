@@ -50,9 +50,9 @@ final class HuntCommandTest {
   }
 
   @Test
-  void namesTheScenariosThatHadNoRun() {
+  void countsTheScenariosThatHadNoRun() {
     assertThat(hunt("--scenario mixed,failover --runs 1 --seed 1").out())
-        .contains("1 of 2 scenarios had no run, so hunt for longer: failover");
+        .contains("1 of 2 scenarios had no run");
     assertThat(hunt("--scenario failover,mixed --runs 40 --seed 1").out())
         .doesNotContain("had no run");
   }

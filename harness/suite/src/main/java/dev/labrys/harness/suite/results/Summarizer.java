@@ -189,15 +189,15 @@ public record Summarizer(
             .filter(scenario -> scenario.need().isEmpty())
             .map(CampaignScope.Row::name)
             .toList();
-    List<String> missing =
+    long missing =
         applicable.stream()
             .filter(name -> part.tally().runs(count -> count.group().equals(name)) == 0)
-            .toList();
-    return missing.isEmpty()
+            .count();
+    return missing == 0
         ? Optional.empty()
         : Optional.of(
-            "%d of %d scenarios had no run, so hunt for longer: %s"
-                .formatted(missing.size(), applicable.size(), String.join(", ", missing)));
+            "%d of %d scenarios had no run; hunt for longer to reach them"
+                .formatted(missing, applicable.size()));
   }
 
   private String overload(long runs) {
