@@ -59,6 +59,8 @@ final class Faults {
           Math.max(start + (recorded.healingNanos() < start ? 1 : 0), recorded.healingNanos());
       boolean ends = end <= endNanos && !fault.isEvent() && !fault.has(FaultEffect.RETIRES_NODE);
       long lastNanos = end == recorded.healingNanos() ? end : recorded.healedNanos();
+      boolean hasKnownEnd =
+          ends && lastNanos <= endNanos && recorded.outcome() != RecordedFault.Outcome.FAILED;
       if (start <= endNanos) {
         changes.add(
             new Fact.FaultChange(
@@ -67,7 +69,7 @@ final class Faults {
                 false,
                 start,
                 isJoin ? Effect.JOINING : effect(recorded, false, start),
-                ends && lastNanos <= endNanos ? OptionalLong.of(lastNanos) : OptionalLong.empty()));
+                hasKnownEnd ? OptionalLong.of(lastNanos) : OptionalLong.empty()));
       }
       if (ends) {
         changes.add(
