@@ -19,14 +19,12 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A listening socket, and the connections that it forwards to one port of a node. Its state is
@@ -150,9 +148,17 @@ final class Proxy {
       requests.set(Optional.ofNullable(states.get(inbound)));
       responses.set(Optional.ofNullable(states.get(outbound)));
       if (states.get(inbound) == LinkState.Blocked.CLOSED) {
-        Stream.of(client, server).filter(Objects::nonNull).forEach(Channel::close);
+        close();
       } else if (server == null && !(states.get(inbound) instanceof LinkState.Blocked)) {
         dial();
+      }
+    }
+
+    /// Closes both sockets, and so discards the data in transit.
+    private void close() {
+      ChannelFuture _ = client.close();
+      if (server != null) {
+        ChannelFuture _ = server.close();
       }
     }
 
