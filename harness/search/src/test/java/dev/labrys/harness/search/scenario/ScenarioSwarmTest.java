@@ -188,7 +188,7 @@ final class ScenarioSwarmTest {
         .noneMatch(plan -> plan.contains("quiet: until-recovered"))
         .satisfiesExactly(
             plan -> assertThat(plan).contains("target=minority-with-leader", "when: election"),
-            plan -> assertThat(plan).contains("isolate:target=leader", "when: election"),
+            plan -> assertThat(plan).contains("disconnect:target=leader", "when: election"),
             plan -> assertThat(plan).contains("pause:target=leader", "when: election"),
             plan -> assertThat(plan).contains("kill:target=minority", "snapshot:"),
             plan -> assertThat(plan).containsPattern("(?s)kill:target=leader.*kill:target=leader"));
