@@ -132,7 +132,7 @@ count_tests() {
   "$@" -B -ntp --fail-at-end -Dmaven.test.failure.ignore || status=$?
   find . -path '*/surefire-reports/TEST-*.xml' -exec cat {} + | awk -F '"' '
     /^ *<testcase / { tests++; name = $4 "." $2 }
-    /^ *<(failure|error)[ >]/ { failed++; print "FAIL: " name }
+    /^ *<(failure|error)[ >]/ { failed++; gsub(/(&#10;| )+/, " ", $2); print "FAIL: " name ": " substr($2, 1, 800) }
     /^ *<skipped/ { skipped++ }
     END {
       printf "\n%d passed, %d failed, %d skipped\n", tests - failed - skipped, failed, skipped

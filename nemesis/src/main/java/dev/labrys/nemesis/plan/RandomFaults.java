@@ -48,8 +48,8 @@ public record RandomFaults(
   /// All faults that Raft must tolerate. Loss of stored data is excluded, because Raft assumes
   /// stable storage.
   public static final String ALL =
-      "partition,cut-clients,latency,unreliable,lose-packets,kill,stop,pause,stall-timers,"
-          + "timer-drift,clock,power-loss,disk,transfer,remove";
+      "partition,disconnect,cut-clients,latency,unreliable,lose-packets,kill,stop,pause,"
+          + "stall-timers,timer-drift,clock,power-loss,disk,transfer,remove";
 
   private static final int MAX_TEXT_LENGTH = 10_000;
   private static final Duration BASE_ELECTION_TIMEOUT = Duration.ofSeconds(2);

@@ -60,7 +60,6 @@ final class RandomFaultsTest {
                     FaultKind.DOWNGRADE,
                     FaultKind.CUT,
                     FaultKind.FLAP,
-                    FaultKind.DISCONNECT,
                     FaultKind.CRASH,
                     FaultKind.DELAY_CLIENTS,
                     FaultKind.RETIRE,

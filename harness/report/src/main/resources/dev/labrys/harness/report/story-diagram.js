@@ -19,6 +19,11 @@ function termClass(term) {
   return "term-" + (((term + TERM_COLORS - 1) % TERM_COLORS) + 1);
 }
 
+function lifelineStyle({ role, term }) {
+  if (role === "leader") return "leads " + termClass(term);
+  return role === "down" || role === "paused" ? "stopped" : "";
+}
+
 /** The columns of a diagram: one for each node, after one for the clients if they take part. */
 class Lanes {
   constructor(steps, maxWidth) {
@@ -85,10 +90,14 @@ class StoryDiagram {
     for (let node = 1; node <= this.lanes.count; node++) {
       const x = this.lanes.x(node);
       this.svg.append(shape("line", { class: "lifeline", x1: x, x2: x, y1: 0, y2: this.rows[0].y }));
+      const draw = (style, y1, y2) => this.svg.append(shape("line", { class: "lifeline " + style, x1: x, x2: x, y1, y2 }));
       this.rows.forEach(({ step, y }, i) => {
-        const { role, term } = step.replicas[node - 1];
-        const style = role === "leader" ? "leads " + termClass(term) : role === "down" || role === "paused" ? "stopped" : "";
-        this.svg.append(shape("line", { class: "lifeline " + style, x1: x, x2: x, y1: y, y2: this.rows[i + 1]?.y ?? this.height }));
+        const next = this.rows[i + 1] ?? { step, y: this.height };
+        const [before, after] = [step, next.step].map(({ replicas }) => lifelineStyle(replicas[node - 1]));
+        // A change that the next step does not cause has happened at some time between the two.
+        const end = before === after || next.step.node === node || next.step.kind === "fault" ? next.y : (y + next.y) / 2;
+        draw(before, y, end);
+        if (end < next.y) draw(after, end, next.y);
       });
     }
   }

@@ -2,6 +2,8 @@
 
 const CONTEXT_STEPS = 24;
 const MIN_OMITTED = 10;
+const LIFELINE_LEGEND = "In the diagram, a node's line is thick while it leads, and dotted while it is down or paused.";
+const LOG_LEGEND = "In a log, a box is an entry with its term, dashed until it is committed; S is in a snapshot. The bar is the commit index.";
 const TAGS = { violation: "violation", repeated: "repeats", output: "output" };
 
 async function openStories() {
@@ -36,7 +38,7 @@ class StoryView {
     this.details = element("div", { className: "fields", role: "status" });
     this.expand = button("expand", "Show all events here", () => this.#toggleContext());
     this.expand.hidden = !hasContext;
-    const legend = this.story.indexes.length ? "A box is an entry with its term, dashed until it is committed; S is in a snapshot. The bar is the commit index." : "";
+    const legend = LIFELINE_LEGEND + (this.story.indexes.length ? " " + LOG_LEGEND : "");
     root.replaceChildren(
       element("div", { className: "flow" }, this.names, element("div", { className: "rows" }, this.list, this.canvas), ...this.story.notes.map((note) => element("p", { className: "note" }, note))),
       element(

@@ -11,6 +11,7 @@ import dev.labrys.cluster.keyvalue.http.HttpTranslator;
 import dev.labrys.cluster.keyvalue.line.Dialer;
 import dev.labrys.cluster.keyvalue.line.LineConnection;
 import dev.labrys.cluster.keyvalue.line.SocketDialer;
+import dev.labrys.cluster.time.Ticker;
 import dev.labrys.harness.systemfile.access.Gateway;
 import dev.labrys.harness.systemfile.access.LeaderPatterns;
 import dev.labrys.harness.systemfile.artifacts.Memo;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Sends requests of the line protocol to the nodes of a system file: directly, through their
@@ -60,7 +62,33 @@ final class NodeEndpoints implements Closeable {
     this.http =
         new HttpTranslator(
             file.clients().http(), secured, system.options().values(), system.credentials());
-    this.dialer = file.clients().http().hasRequests() ? http : transport;
+    Dialer lines = file.clients().gateway().isPresent() ? new GatewayDialer(transport) : transport;
+    this.dialer = file.clients().http().hasRequests() ? http : lines;
+  }
+
+  /// Attributes replies to the gateway, which also answers while its node is down.
+  private record GatewayDialer(Dialer transport) implements Dialer {
+    @Override
+    public String serverOf(String node) {
+      return "the gateway of " + node;
+    }
+
+    @Override
+    public Wire open(String server, Address address, long deadline) throws IOException {
+      return transport.open(server, address, deadline);
+    }
+
+    @Override
+    public byte[] fetch(
+        Address address, byte[] request, Predicate<byte[]> isComplete, long deadline)
+        throws IOException {
+      return transport.fetch(address, request, isComplete, deadline);
+    }
+
+    @Override
+    public Ticker ticker() {
+      return transport.ticker();
+    }
   }
 
   Dialer dialer() {
@@ -106,8 +134,7 @@ final class NodeEndpoints implements Closeable {
     long deadline = dialer.ticker().nanos() + timeout.toNanos();
     LineConnection connection = idleConnections.remove(node);
     if (connection == null) {
-      connection =
-          new LineConnection(node.name(), dialer.open(node.name(), of(node, client), deadline));
+      connection = LineConnection.open(dialer, node.name(), of(node, client), deadline);
     }
     boolean isKept = false;
     try {

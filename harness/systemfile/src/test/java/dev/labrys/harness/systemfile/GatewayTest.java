@@ -3,6 +3,7 @@ package dev.labrys.harness.systemfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.labrys.cluster.Action;
 import dev.labrys.cluster.Address;
 import dev.labrys.cluster.Client;
 import dev.labrys.cluster.Deployment;
@@ -14,7 +15,9 @@ import dev.labrys.cluster.credentials.Credentials;
 import dev.labrys.cluster.credentials.Tls;
 import dev.labrys.cluster.host.Await;
 import dev.labrys.cluster.keyvalue.line.LineConnection;
+import dev.labrys.cluster.keyvalue.line.SocketDialer;
 import dev.labrys.harness.systemfile.access.Gateway;
+import dev.labrys.history.Value;
 import dev.labrys.history.record.NodeStatus;
 import java.io.Closeable;
 import java.io.IOException;
@@ -79,7 +82,8 @@ final class GatewayTest {
     Gateway gateway =
         Gateway.start(GatewayTest::command, Map.of(), Credentials.NONE, Runbook.DEFAULT_TIMEOUT);
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    try (LineConnection client = LineConnection.open("n1", gateway.address(), deadline)) {
+    try (LineConnection client =
+        LineConnection.open(SocketDialer.PLAIN, "n1", gateway.address(), deadline)) {
       assertThat(client.send("status", deadline)).isEqualTo("leader 5");
     }
 
@@ -89,8 +93,7 @@ final class GatewayTest {
     assertThat(gateway.address().isOpen()).isFalse();
   }
 
-  @Test
-  void gatewayReportsTheStatusOfItsNode(@TempDir Path folder) throws IOException {
+  private Program programWithGateway(Path folder) throws IOException {
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     Path file = folder.resolve("mystore.yaml");
     Files.writeString(
@@ -102,10 +105,30 @@ final class GatewayTest {
         gateway: ["%s", -cp, "%s", %s, "{listen-port}"]
         """
             .formatted(java, System.getProperty("java.class.path"), GatewayTest.class.getName()));
+    return workspace.program(
+        Systems.named(file.toString()), SystemSettings.of(Deployment.PROCESSES));
+  }
+
+  /// A gateway also answers while its node is down.
+  @Test
+  void errorsAttributeRepliesToTheGateway(@TempDir Path folder) throws IOException {
+    Program program = programWithGateway(folder);
+    Address down = new Address("127.0.0.1", 9);
+    Action cas =
+        new Action("register", "cas", Value.of(1), Value.sequence(Value.of(1), Value.of(2)));
+
+    try (Closeable _ = (Closeable) program;
+        Client client = program.client(new TreeMap<>(Map.of(N1, down)), Client.Routing.LEADER)) {
+      assertThat(client.invoke(cas, Duration.ofSeconds(30)).remark())
+          .contains("the gateway of n1 answered 'ok leader 5'");
+    }
+  }
+
+  @Test
+  void gatewayReportsTheStatusOfItsNode(@TempDir Path folder) throws IOException {
     Address own = new Address("127.0.0.1", 9);
     Address proxy = new Address("127.0.0.1", 10);
-    Program program =
-        workspace.program(Systems.named(file.toString()), SystemSettings.of(Deployment.PROCESSES));
+    Program program = programWithGateway(folder);
 
     try (Closeable _ = (Closeable) program) {
       Optional<NodeStatus> early = program.status(new NodeAt(N1, own), Program.STATUS_TIMEOUT);

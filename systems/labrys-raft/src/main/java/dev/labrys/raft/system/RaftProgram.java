@@ -15,6 +15,7 @@ import dev.labrys.cluster.keyvalue.KeyValueClient;
 import dev.labrys.cluster.keyvalue.line.LineConnection;
 import dev.labrys.cluster.keyvalue.line.LineStatus;
 import dev.labrys.cluster.keyvalue.line.LineStore;
+import dev.labrys.cluster.keyvalue.line.SocketDialer;
 import dev.labrys.cluster.keyvalue.store.Store;
 import dev.labrys.cluster.watch.Readiness;
 import dev.labrys.history.Seed;
@@ -185,7 +186,8 @@ public record RaftProgram(
       throws IOException {
     long deadline = System.nanoTime() + timeout.toNanos();
     Address address = ports.apply(CLIENT_PORT);
-    try (LineConnection connection = LineConnection.open(address.toString(), address, deadline)) {
+    try (LineConnection connection =
+        LineConnection.open(SocketDialer.PLAIN, address.toString(), address, deadline)) {
       return connection.send("@" + cluster + " " + request, deadline);
     }
   }

@@ -4,6 +4,7 @@ import dev.labrys.cluster.Address;
 import dev.labrys.cluster.host.FreePorts;
 import dev.labrys.cluster.keyvalue.line.LineConnection;
 import dev.labrys.cluster.keyvalue.line.LineStatus;
+import dev.labrys.cluster.keyvalue.line.SocketDialer;
 import dev.labrys.history.record.NodeStatus;
 import dev.labrys.raft.system.RaftProgram;
 import java.io.IOException;
@@ -114,7 +115,7 @@ final class TestNodes implements AutoCloseable {
   String send(int node, String request) throws IOException {
     long deadline = System.nanoTime() + Await.TIMEOUT;
     try (LineConnection connection =
-        LineConnection.open("n" + node, ports.get(2 * node - 1), deadline)) {
+        LineConnection.open(SocketDialer.PLAIN, "n" + node, ports.get(2 * node - 1), deadline)) {
       return connection.send(request, deadline);
     }
   }

@@ -32,6 +32,11 @@ public interface Dialer {
   byte[] fetch(Address address, byte[] request, Predicate<byte[]> isComplete, long deadline)
       throws IOException;
 
+  /// Returns the name, in error messages, of the server that answers for a node.
+  default String serverOf(String node) {
+    return node;
+  }
+
   default Ticker ticker() {
     return Ticker.REAL;
   }

@@ -50,7 +50,7 @@ public final class LineClient implements Client {
             new MalformedReplyException(
                 "%s answered 'ok %s' to %s, which is not JSON"
                     .formatted(
-                        store.currentNode(), LineConnection.truncate(reply), request.name())));
+                        store.currentServer(), LineConnection.truncate(reply), request.name())));
   }
 
   @Override

@@ -16,13 +16,13 @@ public record LineConnection(String server, Dialer.Wire wire) implements Closeab
   public static final String NOT_LEADER = "not-leader";
   private static final String NO_STATE_MACHINE = "no-state-machine";
 
-  /// Connects to a real server.
+  /// Connects to the server that answers for a node.
   ///
-  /// @param server the name of the server in error messages
   /// @throws NotDoneException if the connection fails
-  public static LineConnection open(String server, Address address, long deadline)
+  public static LineConnection open(Dialer dialer, String node, Address address, long deadline)
       throws IOException {
-    return new LineConnection(server, SocketDialer.PLAIN.open(server, address, deadline));
+    String server = dialer.serverOf(node);
+    return new LineConnection(server, dialer.open(server, address, deadline));
   }
 
   /// Sends a request and returns the text after `ok` in the reply.

@@ -90,13 +90,17 @@ public final class LineStore implements KeyValueStore {
       default ->
           throw new MalformedReplyException(
               "%s answered 'ok %s' to a cas, not ok true or ok false"
-                  .formatted(currentNode(), reply));
+                  .formatted(currentServer(), reply));
     };
   }
 
   @Override
   public String currentNode() {
     return nodes.get(lastNode).getKey();
+  }
+
+  String currentServer() {
+    return dialer.serverOf(currentNode());
   }
 
   @Override
@@ -184,9 +188,7 @@ public final class LineStore implements KeyValueStore {
     lastNode = node;
     LineConnection open = connection;
     if (open == null) {
-      open =
-          new LineConnection(
-              currentNode(), dialer.open(currentNode(), nodes.get(node).getValue(), deadline));
+      open = LineConnection.open(dialer, currentNode(), nodes.get(node).getValue(), deadline);
       connection = open;
     }
     try {

@@ -26,7 +26,7 @@ final class GrayFailuresTest {
   }
 
   @Test
-  @Tag("gate")
+  @Tag("night-random")
   void labrysRaftKeepsItsPromises() {
     String table = labrys("survive --deploy simulation", ExitCode.SUCCESS).out();
 

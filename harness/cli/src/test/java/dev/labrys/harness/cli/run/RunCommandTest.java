@@ -81,7 +81,7 @@ final class RunCommandTest {
     CommandLineResult again =
         CommandLineResult.in(
             folder,
-            "run --deploy simulation -w register -o again --faults runs/%s"
+            "run --deploy simulation -w register -r 40 -o again --faults runs/%s"
                 .formatted(first)
                 .split(" "));
 

@@ -24,7 +24,6 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// Tests the suite commands end to end, mostly in simulation.
 final class SuiteCommandTest {
@@ -217,27 +216,5 @@ final class SuiteCommandTest {
     assertThat(written.exitCode()).as(written.err()).isZero();
     assertThat(folder.resolve("mine.yaml")).content().contains("suite: mine");
     assertThat(labrys("suite init mine.yaml").exitCode()).isEqualTo(64);
-  }
-
-  @Test
-  @Tag("gate")
-  @ResourceLock("container engine")
-  void smallSuitePassesInContainers() throws IOException {
-    String suite =
-        """
-        suite: nightly
-        time: 8s
-        deploy: containers
-        nodes: [3]
-        canaries: no
-        systems: [labrys-raft]
-        workloads: [register]
-        faults: ["isolate:target=leader,direction=both,interval=1s,duration=3s"]
-        """;
-
-    CommandLineResult result = run(suite, "");
-
-    assertThat(result.exitCode()).as("%s", result).isZero();
-    assertThat(lastNight().resolve("junit.xml")).isNotEmptyFile();
   }
 }

@@ -18,6 +18,7 @@ import dev.labrys.harness.report.Story;
 import dev.labrys.harness.report.StoryText;
 import dev.labrys.history.record.RunFiles;
 import dev.labrys.nemesis.plan.Plan;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -132,11 +133,31 @@ final class ViolationStoryBuilderTest {
 
   @Test
   void frequentFaultHidesNeitherItsFirstOccurrenceNorAnotherKind() throws Exception {
-    StringBuilder plan = new StringBuilder("0s..20s isolate:target=n3,direction=both\n");
-    plan.append("3s..3010ms pause:target=n1\n");
+    StringBuilder plan = new StringBuilder("3s..3010ms pause:target=n1\n");
     for (int millis = 1000; millis < 15_000; millis += 100) {
       plan.append("%dms..%dms latency:target=n1\n".formatted(millis, millis + 10));
     }
+    runUntilAStaleRead(plan.toString());
+
+    assertThat(StoryText.of(storyWithoutEvents()))
+        .contains("1.000 s  Messages from n1 are delayed", "3.000 s  n1 is paused");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HEALED, true", "FAILED, false"})
+  void faultHasADurationOnlyIfItWasHealed(String phase, boolean hasDuration) throws Exception {
+    runUntilAStaleRead("3s..3010ms pause:target=n1\n");
+    Path history = RunFiles.in(folder).history();
+    Files.writeString(history, Files.readString(history).replace("HEALED", phase));
+
+    String story = StoryText.of(storyWithoutEvents());
+
+    assertThat(story).contains("n1 is paused");
+    assertThat(story.contains("That lasts for")).as(story).isEqualTo(hasDuration);
+  }
+
+  private void runUntilAStaleRead(String faults) throws IOException {
+    String plan = "0s..20s isolate:target=n3,direction=both\n" + faults;
     // So few operations that the stale read comes many seconds after the write.
     Experiment experiment =
         new Experiment(
@@ -150,11 +171,8 @@ final class ViolationStoryBuilderTest {
                 Duration.ofSeconds(30),
                 Duration.ofSeconds(2),
                 Client.Routing.OWN_NODE),
-            new Experiment.NemesisPlan(Plan.parse(plan.toString()), Duration.ofSeconds(5)));
+            new Experiment.NemesisPlan(Plan.parse(plan), Duration.ofSeconds(5)));
     Run.of(experiment, new RunFolder(folder), Samples.DRIVERS).perform();
-
-    assertThat(StoryText.of(storyWithoutEvents()))
-        .contains("1.000 s  Messages from n1 are delayed", "3.000 s  n1 is paused");
   }
 
   @Test
