@@ -18,6 +18,7 @@ public enum ServerMilestone {
 
   /// Returns the name in sentences, such as `snapshot transfer`.
   public String noun() {
-    return key().replace('-', ' ');
+    // A store may also compact its revisions.
+    return this == COMPACTION ? "log compaction" : key().replace('-', ' ');
   }
 }

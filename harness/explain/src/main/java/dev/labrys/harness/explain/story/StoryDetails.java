@@ -489,7 +489,7 @@ final class StoryDetails {
             .orElse(Story.Replica.UNKNOWN));
   }
 
-  /// A poll notices the beginning and the end of a fault only later than the record of that fault.
+  /// A poll notices an exit, and the beginning and the end of a fault, only after their records.
   private NodePeriod.Condition condition(String node, long nanos) {
     List<RecordedFault> active =
         events.faults().stream()
@@ -504,6 +504,12 @@ final class StoryDetails {
     }
     Optional<NodePeriod> period = period(node, nanos);
     long sinceNanos = period.map(each -> each.interval().fromNanos()).orElse(0L);
+    long seenNanos = Math.max(sinceNanos, Objects.requireNonNullElse(polls(node).floor(nanos), 0L));
+    if (events.all(Entry.Exited.class).stream()
+        .filter(exit -> exit.entry().node().equals(node))
+        .anyMatch(exit -> seenNanos <= exit.nanos() && exit.nanos() <= nanos)) {
+      return NodePeriod.Condition.DOWN;
+    }
     boolean hasRestarted =
         events.faults().stream()
             .filter(fault -> fault.targets(node) && Faults.onlyStopsProcess(fault))

@@ -127,8 +127,11 @@ final class ViolationStoryBuilderTest {
     Files.writeString(
         history, Files.readString(history).replaceFirst("\"label\":\"Polled\".*", exit));
 
-    assertThat(StoryText.of(storyWithoutEvents()))
+    Story story = storyWithoutEvents();
+
+    assertThat(StoryText.of(story))
         .contains("Inconsistent history", "0.000 s  n1 is seen to have exited.");
+    assertThat(steps(story).getFirst().replicas().getFirst().role()).isEqualTo("down");
   }
 
   @Test

@@ -35,7 +35,7 @@ final class MilestoneNotesTest {
 
     assertThat(MilestoneNotes.of(HUNT, run.plus(run)))
         .containsExactly(
-            "the runs had 4 compactions",
+            "the runs had 4 log compactions",
             "no snapshot transfer was seen: try --scenario lagging-follower, with servers that keep"
                 + " fewer log entries",
             "no membership change was seen: the scenario membership does not apply (it needs at"
@@ -48,7 +48,7 @@ final class MilestoneNotesTest {
         .hasSize(2)
         .last()
         .asString()
-        .startsWith("snapshot transfers and compactions may be untested");
+        .startsWith("snapshot transfers and log compactions may be untested");
   }
 
   @Test
