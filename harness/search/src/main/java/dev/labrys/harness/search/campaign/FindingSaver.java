@@ -4,6 +4,7 @@ import dev.labrys.checker.Status;
 import dev.labrys.checker.result.Violation;
 import dev.labrys.harness.engine.RunResult;
 import dev.labrys.harness.engine.spec.Experiment;
+import dev.labrys.harness.engine.store.RunFolder;
 import dev.labrys.history.record.Guarantee;
 import dev.labrys.nemesis.plan.Plan;
 import java.io.IOException;
@@ -107,7 +108,8 @@ public final class FindingSaver {
           if (result.violation(finding.violation().id()).isPresent()) {
             shrunk.put(finding.key(), Reproduction.write(executor, control, finding.violation()));
           } else {
-            Reproduction hinted = original.run().withHints(describe(control, result));
+            Reproduction hinted =
+                original.run().withHints(describeControl(result, executor.folder(control)));
             originals.put(finding.key(), new Original(hinted, original.time()));
           }
           attach(finding);
@@ -115,14 +117,14 @@ public final class FindingSaver {
   }
 
   /// Describes a run without faults that did not show the finding, unless it was inconclusive.
-  private List<String> describe(Experiment control, RunResult result) throws IOException {
+  static List<String> describeControl(RunResult result, RunFolder folder) {
     String subject = "One further run, with the same load but without faults, ";
     Optional<Violation> other = result.violations().stream().min(Violation.BY_SEVERITY);
     if (other.isPresent()) {
       return List.of(
           subject
               + "failed in another way: %s (%s)."
-                  .formatted(other.get().headline(), executor.folder(control).name()));
+                  .formatted(other.get().headline(), folder.name()));
     }
     return result.conclusion().status() == Status.VALID
         ? List.of(subject + "was valid.")
