@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 /// a false alarm. Ignoring every failure in such a run would hide real bugs. A fault therefore
 /// excuses only what its [FaultEffect]s can cause, on the nodes and at the times that they reach:
 ///
-/// - Failing writes excuse an exit of that node, until shortly after they succeed again. The
-///   simulator does not report such an exit as a crash.
+/// - Failing writes excuse an exit of a process that ran during them, until shortly after they
+///   succeed again. The simulator does not report such an exit as a crash.
 /// - Damage that a node can detect excuses that node until it is repaired. If the system claims to
 ///   tolerate such damage, the node may fail, but must not have different data.
 /// - An undetectable loss of durable data excuses every node from then on, because the others act
@@ -112,10 +112,24 @@ public record FailureExcuses(RunEvents events) {
   private boolean mayStop(RecordedFault fault, String node, long nanos) {
     return (fault.has(FAILS_WRITES)
             && !events.setup().has(Guarantee.EXACT_RECORD)
-            && nanos - GRACE_NANOS <= fault.healedNanos())
+            && nanos - GRACE_NANOS <= fault.healedNanos()
+            && !wasDownBetween(node, fault.healedNanos(), nanos))
         || (fault.has(LOSES_UNSYNCED_DATA)
             && !events.setup().toleratesPowerLoss()
             && mayHaveLostWrites(fault, node));
+  }
+
+  /// Returns whether the process that runs at `toNanos` is known to have started after `fromNanos`.
+  private boolean wasDownBetween(String node, long fromNanos, long toNanos) {
+    Stream<Long> restarts =
+        started(toNanos)
+            .filter(fault -> fault.has(FaultEffect.STOPS_PROCESS) && fault.targets(node))
+            .map(RecordedFault::healingNanos);
+    Stream<Long> exits =
+        events.all(Entry.Exited.class).stream()
+            .filter(exit -> exit.entry().node().equals(node))
+            .map(Timed::nanos);
+    return Stream.concat(restarts, exits).anyMatch(nanos -> fromNanos < nanos && nanos < toNanos);
   }
 
   private boolean mayHaveLostWrites(RecordedFault fault, String node) {

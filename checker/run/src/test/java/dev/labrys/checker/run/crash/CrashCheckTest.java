@@ -123,6 +123,29 @@ final class CrashCheckTest {
     assertThat(verdicts()).containsExactly(verdict);
   }
 
+  /// The disk stalls from 5 s to 6 s, and n1 loses power meanwhile.
+  @ParameterizedTest
+  @CsvSource({"5.8, excused VALID", "6.2, crash INVALID"})
+  void failingWritesExcuseOnlyAProcessThatRanDuringThem(double restart, String verdict) {
+    long stall = run.at(5).inject("n1", FaultEffect.FAILS_WRITES);
+    long outage = run.at(5.5).inject("n1", STOPS_PROCESS, FaultEffect.LOSES_UNSYNCED_DATA);
+    run.at(Math.min(restart, 6)).heal(restart < 6 ? outage : stall);
+    run.at(Math.max(restart, 6)).heal(restart < 6 ? stall : outage);
+    run.at(7).exit("n1", 2, PANIC, 1);
+
+    assertThat(verdicts()).containsExactly(verdict);
+  }
+
+  @Test
+  void failingWritesDoNotExcuseTheSuccessorOfAProcessThatOutlivedThem() {
+    long fault = run.at(5).inject("n1", FaultEffect.FAILS_WRITES);
+    run.at(6).heal(fault);
+    run.at(7).exit("n1", 2, "write failed", 0);
+    run.at(8).exit("n1", 2, PANIC, 1);
+
+    assertThat(verdicts()).containsExactlyInAnyOrder("excused VALID", "crash INVALID");
+  }
+
   @Test
   void doesNotExcuseCrashBeforeFault() {
     run.at(4).exit("n1", 2, PANIC, 0);
