@@ -123,8 +123,7 @@ public final class FindingSaver {
     if (other.isPresent()) {
       return List.of(
           subject
-              + "failed in another way: %s (%s)."
-                  .formatted(other.get().headline(), folder.name()));
+              + "failed in another way: %s (%s).".formatted(other.get().headline(), folder.name()));
     }
     return result.conclusion().status() == Status.VALID
         ? List.of(subject + "was valid.")
