@@ -95,7 +95,8 @@ class StoryDiagram {
         const next = this.rows[i + 1] ?? { step, y: this.height };
         const [before, after] = [step, next.step].map(({ replicas }) => lifelineStyle(replicas[node - 1]));
         // A change that the next step does not cause has happened at some time between the two.
-        const end = before === after || next.step.node === node || next.step.kind === "fault" ? next.y : (y + next.y) / 2;
+        const isCaused = next.step.node === node || (next.step.kind === "fault" && [before, after].includes("stopped"));
+        const end = before === after || isCaused ? next.y : (y + next.y) / 2;
         draw(before, y, end);
         if (end < next.y) draw(after, end, next.y);
       });

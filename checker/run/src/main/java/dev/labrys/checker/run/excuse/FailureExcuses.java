@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 /// a false alarm. Ignoring every failure in such a run would hide real bugs. A fault therefore
 /// excuses only what its [FaultEffect]s can cause, on the nodes and at the times that they reach:
 ///
-/// - Failing writes excuse an exit of a process that ran during them, until shortly after they
-///   succeed again. The simulator does not report such an exit as a crash.
+/// - Failing writes excuse an exit of that node until shortly after they succeed again, unless its
+///   process is known to have started later. The simulator does not report such an exit as a crash.
 /// - Damage that a node can detect excuses that node until it is repaired. If the system claims to
 ///   tolerate such damage, the node may fail, but must not have different data.
 /// - An undetectable loss of durable data excuses every node from then on, because the others act
@@ -124,7 +124,7 @@ public record FailureExcuses(RunEvents events) {
     Stream<Long> restarts =
         started(toNanos)
             .filter(fault -> fault.has(FaultEffect.STOPS_PROCESS) && fault.targets(node))
-            .map(RecordedFault::healingNanos);
+            .map(fault -> Math.max(fault.activeNanos(), fault.healingNanos()));
     Stream<Long> exits =
         events.all(Entry.Exited.class).stream()
             .filter(exit -> exit.entry().node().equals(node))
