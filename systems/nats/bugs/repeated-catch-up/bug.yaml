@@ -10,4 +10,3 @@ upstream:
     PR 8523: https://github.com/nats-io/nats-server/pull/8523
 symptoms:
   - {finding: stuck-replica, faults: [bandwidth]}
-  - {finding: no-recovery, faults: [bandwidth]}

@@ -7,4 +7,3 @@ upstream:
   searched: 2027-01-09
 symptoms:
   - {finding: stuck-replica, faults: [isolate]}
-  - {finding: stuck-replica, faults: [disconnect]}
